@@ -73,7 +73,10 @@ class ReleaseEntries:
         if operations := _count_operations(change):
             spelled["label"] = _spell(operations)
         values.update((name, str(text)) for name, text in spelled.items())
-        filled = {name: value or NOTHING for name, value in values.items() if "{" + name + "}" in sentence}
+        filled = {}
+        for name, value in values.items():
+            if "{" + name + "}" in sentence:
+                filled[name] = value or NOTHING
 
         place = self._places.find(change)
         is_named = "label" in filled or "type" in filled
