@@ -263,6 +263,10 @@ def test_the_default_of_another_setting_is_not_that_of_the_field(other: str):
         "Whether the `--dry` flag is passed to the burner (default: false).",
         "The debug flag (default: false).",
         "The `dry` field (default: false).",
+        "Turns on the auto-cooling setting (default: false).",
+        "Include the `total` field (default: false).",
+        "Whether to add the `clay.example.org/fired` label (default: false).",
+        "Value of the `dry` annotation (default: false).",
     ],
 )
 def test_a_field_keeps_its_own_default_beside_a_flag(description: str):

@@ -50,8 +50,8 @@ _STATEMENTS = tuple(
 )
 _DEFAULT_IN_BRACKETS = re.compile(r"[(\[](?:by )?default", re.IGNORECASE)
 _SETTING = r"(?:flag|option|argument|parameter|setting|field|annotation|label|variable|env var)"
-# `` `burnerName` ``, `BURNER_NAME`, `burner-name`.
-_SETTING_NAME = r"(?:`[^`]+`|\"[^\"\s]+\"|'[^'\s]+'|\$?\w+(?:[_./-]\w+)+)"
+# `` `burnerName` ``, `BURNER_NAME`, `clay.org/burner-name`, but not an adjective such as `read-only`.
+_SETTING_NAME = r"(?:`[^`]+`|\"[^\"\s]+\"|'[^'\s]+'|\$?(?=[\w-]+[_./]\w)[\w./-]+\b)"
 _FLAG = r"[`\"']?--\w[\w.=-]*[`\"']?"
 # ``the `--burner-name` flag (default: x)`` states the default of another setting, which says nothing about this field.
 _OTHER_SETTING = (
@@ -61,6 +61,12 @@ _OTHER_SETTING = (
     r"|(?:command[ -]line|CLI|controller|operator)(?:'s)? (?:flag|option|argument))"  # One without its name.
     r"(?: (?:of|on|in) the(?: [\w-]+){1,2})?)"  # `of the controller`
     r" ?[(\[](?:by default|default)[^()\[\]]*[)\]]"
+)
+# These openings make the setting the subject of the description: ``Name of the `app` label (default: web).``
+_OWN_SETTING_LEAD = re.compile(
+    r"(?:(?:the )?(?:name|value) (?:of|for) "
+    r"|whether to \w+ |(?:add|disable|enable|include|omit|set|show)s? )?(?:the )?",
+    re.IGNORECASE,
 )
 # Go comments often lack the full stop before these words.
 _MISSING_STOP = re.compile(r"(?<![:,])(?<!\b[Tt]he)(?<!\band) +(?=Defaults? (?:to|is|value is) |More info:)")
@@ -132,8 +138,7 @@ def _drop_defaults_of_others(sentence: str) -> str:
         return sentence
 
     def drop(match: re.Match[str]) -> str:
-        # In ``The `mode` field (default: x).``, a description opens with the name of its own field.
-        is_subject = sentence[: match.start()].lower() in {"", "the "}
+        is_subject = _OWN_SETTING_LEAD.fullmatch(sentence, 0, match.start())
         return match[0] if is_subject and "--" not in match["setting"] else match["setting"]
 
     return re.sub(_OTHER_SETTING, drop, sentence, flags=re.IGNORECASE)
