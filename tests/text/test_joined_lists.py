@@ -79,6 +79,8 @@ def test_a_dash_or_star_within_a_sentence_splits_nothing(text: str):
         "Default: 1. Set it to 2. Both then run.",
         "Write `step: 1. fire 2. cool` there.",
         "Give a count (e.g.\n1) or a share.",
+        "How many run. Default:\n1. Set it to 0 to stop.",
+        "How many run. Minimum value:\n0. Larger ones are slow.",
     ],
 )
 def test_a_number_inside_a_sentence_starts_no_list(description: str):
@@ -99,3 +101,16 @@ def test_a_first_item_inside_a_line_is_split_if_the_second_follows():
     assert list(iter_texts(blocks("Steps: 1. Fire:\n   1. Load\n   2. Light\n2. Cool"))) == [
         "Steps:", "Fire:", "Load", "Light", "Cool",
     ]  # fmt: skip
+
+
+def test_a_default_can_be_a_list():
+    assert blocks("Default:\n1. Fire\n2. Cool") == (paragraph("Default:"), numbers("Fire", "Cool"))
+
+
+def test_an_item_can_end_with_a_word_that_precedes_values():
+    found = blocks("Order: 1. The kiln that it is bound to 2. The room that it belongs to 3. Any kiln")
+
+    assert found == (
+        paragraph("Order:"),
+        numbers("The kiln that it is bound to", "The room that it belongs to", "Any kiln"),
+    )

@@ -53,6 +53,8 @@ _OPERAND = re.compile(r"[\w)\]]+\)$|\d+$")
 _RESUMED = re.compile(r"""(?<=[\w)\]"'`]) (?=(?:If|When|This|The|These|Note|Apart) )""")
 # `Maximum: ` or `Set it to `: the number after these is a value, and starts no further item.
 _NOT_AFTER_VALUE_LEAD = r"(?<![:=] )(?<!\b(?:to|is|be|of) )(?<!\b(?:than|most) )(?<!\bleast )(?<!\b(?:e\.g|i\.e)\. )"
+_CERTAIN_COUNT = 3
+"""The number of items from which a count inside a line is a list, whatever precedes each number."""
 _MAX_ITEM_LINES = 100
 """The number of lines that are searched for the second item of a numbered list."""
 _BULLET_WIDTH = len(" - ")
@@ -346,7 +348,7 @@ def _split_numbered_items(line: str, below: Sequence[str]) -> list[str]:
             return []
         number, delimiter = 1, begin[1]
         starts.append(begin.start())
-    while next_item := _find_item(masked, f"{number + 1}{delimiter}", starts[-1]):
+    while next_item := _find_item(masked, number + 1, delimiter, starts[-1]):
         starts.append(next_item.start())
         number += 1
     # The `1.` of `Default: 1. Set it to 0.` is no item, because no second one follows.
@@ -361,9 +363,12 @@ def _split_numbered_items(line: str, below: Sequence[str]) -> list[str]:
     return [*lines, "", _indentation(line) + rest] if rest else lines
 
 
-def _find_item(masked: str, mark: str, start: int) -> re.Match[str] | None:
+def _find_item(masked: str, number: int, delimiter: str, start: int) -> re.Match[str] | None:
     """Return the first place after `start` at which a marker such as `2.` starts an item inside a line."""
-    return re.compile(rf"(?<= ){_NOT_AFTER_VALUE_LEAD}{re.escape(mark)} +(?=\D)").search(masked, start)
+    # With a third number, the count is no coincidence, even if an item ends as "the node that it is bound to" does.
+    has_third_item = number >= _CERTAIN_COUNT or f" {_CERTAIN_COUNT}{delimiter} " in masked[start:]
+    lead = "" if has_third_item else _NOT_AFTER_VALUE_LEAD
+    return re.compile(rf"(?<= ){lead}{number}\{delimiter} +(?=\D)").search(masked, start)
 
 
 def _has_second_item(lines: Iterable[str], delimiter: str) -> bool:

@@ -58,6 +58,8 @@ _NOT_QUOTED_PROSE = re.compile(
 )
 # These start a paragraph if the line above lacks a full stop.
 _NOTE_LABEL = re.compile(r"D(?:eprecated|EPRECATED)\b|(?:Note|NOTE|Warning|WARNING|Important|IMPORTANT): ")
+# `Default:` at the end of a line, whose value was wrapped to the next.
+_VALUE_LABEL = re.compile(r"\b(?:default|minimum|maximum)(?: value)?:\Z", re.IGNORECASE)
 # White space that a browser would show as one space.
 _SPACES = re.compile(r" {2,}")
 
@@ -323,13 +325,16 @@ class Parser:
         if not mark[0].isdigit():
             return True
         # In the middle of a sentence, a wrapped line can start with a number by chance.
-        if self.pending and (self.pending[-1][-1] not in ".:;,)" or self.closes_parenthesis(mark)):
+        if self.pending and self.continues_sentence(mark):
             return mark[:-1] == "1" and self.has_second_item(marker)
         return int(mark[:-1]) in {0, 1, self.next_number}
 
-    def closes_parenthesis(self, mark: str) -> bool:
-        """Return whether a marker such as `1)` can be the end of `(e.g. 1)`, which the line above has opened."""
+    def continues_sentence(self, mark: str) -> bool:
+        """Return whether a marker such as `1.` can belong to the sentence of the line above."""
         above = self.pending[-1]
+        if above[-1] not in ".:;,)" or _VALUE_LABEL.search(above):
+            return True
+        # `1)` can be the end of `(e.g. 1)`.
         return mark.endswith(")") and above.rfind("(") > above.rfind(")")
 
     def has_second_item(self, marker: re.Match[str]) -> bool:
