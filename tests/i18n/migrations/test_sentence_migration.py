@@ -9,6 +9,7 @@ from apiglot.i18n.migrations.msgid_sentences import differ_only_in_sentences
 from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.po.entries import Catalog
 from apiglot.i18n.po.formats import FORMAT_HEADER
+from apiglot.i18n.translations import Translations
 from msgspec.structs import replace
 
 from tests.i18n.migrations.old_catalogs import api_with, po, pot, published
@@ -101,6 +102,24 @@ def test_a_wrapped_japanese_text_keeps_its_harvested_context():
     assert entries["as in A", UNSPACED].msgstr == "Automatisch."
 
 
+def test_an_archived_translation_serves_its_wrapped_text_in_an_older_release():
+    archive = replace(po({SPACED: "Sonst automatisch."}), domain="archive")
+
+    translations = Translations("de", [replace(archive, entries=tuple(migrate(archive).values()))])
+
+    assert translations.lookup(UNSPACED).text == "Sonst automatisch."
+    # The author may have typed the space.
+    assert translations.lookup(SPACED).text == "Sonst automatisch."
+    assert ("", UNSPACED) not in migrate(archive, number="10")
+
+
+def test_an_archived_translation_does_not_compete_with_a_current_one():
+    archive = in_format("9", replace(po({SPACED: "Alt."}), domain="archive"))
+    stored = Catalogs(pots=(), catalogs=(archive, in_format("10", po({UNSPACED: "Neu."}))))
+
+    assert archive in migrate_catalogs(stored, lambda: api_with(WRAPPED), {}).catalogs
+
+
 def test_fragments_that_were_wrapped_too_are_joined():
     file = po({"Default:": "Standard:", SPACED: "Sonst automatisch."})
 
@@ -130,6 +149,8 @@ def test_the_upgrade_alone_fails_no_check(tmp_path):
     root = tmp_path / "site"
     run_apiglot("init", root, source, "--locales", "en,de")
     catalogs = {path: path.read_text(encoding="utf-8") for path in root.glob("locales/**/*.po*")}
+    # Each release has other labels, and uses them in other templates.
+    catalogs[root / "locales/ui.pot"] += '\n#: templates/old.md.j2\nmsgid "An old label"\nmsgstr ""\n'
     original = source.read_text()
 
     def check(sentence, exit_code):
@@ -139,5 +160,6 @@ def test_the_upgrade_alone_fails_no_check(tmp_path):
             path.write_text(text.replace(": ".join(FORMAT_HEADER), f"{FORMAT_HEADER[0]}: 9"), encoding="utf-8")
         return run_apiglot("check", cwd=root, exit_code=exit_code).output
 
+    assert "warning catalog-stale" in check("\\n\\nSet it.", exit_code=0)
     assert "warning catalog-stale" in check(" 1. Set it.", exit_code=0)
     assert "error catalog-stale" in check(" 1. Raise it.", exit_code=1)

@@ -12,8 +12,10 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from apiglot.i18n.extraction.contexts import Splits, find_context
-from apiglot.i18n.extraction.texts import UI, Described, iter_descriptions
+from apiglot.i18n.extraction.texts import ARCHIVE, UI, Described, iter_descriptions
 from apiglot.i18n.migrations.carrying import MigratedEntry, combine_entries, list_keys, move_entry, note_untranslated
 from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.formats import read_format
@@ -96,6 +98,26 @@ def carry_unwrapped(
                 if old.msgid.count(" ") > msgid.count(" "):
                     entry = move_entry(old, (old.msgctxt, msgid), old.msgstr)
                     yield MigratedEntry(entry, old.key, described.place.domain)
+
+
+def unwrap_archive(files: Sequence[Catalog]) -> list[Catalog]:
+    """Return a locale's files, with each translation of an old archive also under its msgid without CJK spaces.
+
+    Older releases of the API show these texts, and an edit can bring one back. Their descriptions are not at hand, so
+    nothing tells a wrapped line from a space that the author typed, and both spellings are kept.
+    """
+    migrated = []
+    for catalog in files:
+        if catalog.domain != ARCHIVE or has_unbroken_sentences(catalog):
+            migrated.append(catalog)
+            continue
+        added: dict[MessageKey, PoEntry] = {}
+        for (msgctxt, msgid), entry in catalog.by_key.items():
+            key = (msgctxt, drop_cjk_spaces(msgid))
+            if not any(key in file.by_key for file in files):
+                added[key] = move_entry(entry, key, entry.msgstr)
+        migrated.append(replace(catalog, entries=(*catalog.entries, *added.values())) if added else catalog)
+    return migrated
 
 
 def join_fragments(

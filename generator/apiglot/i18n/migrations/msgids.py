@@ -64,6 +64,7 @@ from apiglot.i18n.migrations.msgid_sentences import (
     find_candidates,
     has_unbroken_sentences,
     join_fragments,
+    unwrap_archive,
 )
 from apiglot.i18n.migrations.repository_copies import is_repository_copy, record_authors
 from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
@@ -121,7 +122,7 @@ def migrate_catalogs(
             files = _migrate_sentences(files, find_divided(), splits, pots)
         if has_new_parser:
             files = _migrate_pending(files, find_reparsed(), pots)
-        migrated += files
+        migrated += unwrap_archive(files)
     return replace(catalogs, catalogs=tuple(migrated))
 
 

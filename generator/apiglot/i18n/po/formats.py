@@ -55,6 +55,11 @@ def read_format(catalog: Catalog) -> int | None:
     return int(value) if value.isascii() and value.isdecimal() else None
 
 
+def has_earlier_format(catalog: Catalog) -> bool:
+    """Return whether a catalog names the format of an earlier release."""
+    return (read_format(catalog) or FORMAT) < FORMAT
+
+
 def records_model_text(catalog: Catalog) -> bool:
     """Return whether a catalog's format tells a published model-written text from one that a person approved."""
     return (read_format(catalog) or 0) >= _MODEL_TEXT_SINCE
