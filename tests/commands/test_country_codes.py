@@ -31,7 +31,8 @@ def test_the_first_sync_with_the_language_asks(tmp_path):
     assert [1, 0] == [run(tmp_path, "sync").count(WARNING) for _ in range(2)]
 
 
-def test_a_command_without_a_project_asks(tmp_path):
-    assert 1 == invoke("generate", LANTERNS, "--locale", "kr", "--format", "markdown", "--output", tmp_path).count(
-        WARNING
-    )
+@pytest.mark.parametrize(("code", "count"), [("kr", 1), ("br", 0), ("se", 0)])
+def test_a_command_without_a_project_asks_only_about_kr(tmp_path, code, count):
+    output = invoke("generate", LANTERNS, "--locale", code, "--format", "markdown", "--output", tmp_path)
+
+    assert count == output.count("warning: the language code")
