@@ -1,17 +1,22 @@
 """Warn of a `$ref` within the sources that has no target, which is usually a typo."""
 
-from apiglot.config import ConfigFile
+from typing import TYPE_CHECKING
+
+from apiglot.model.conventions import is_built_in
 from apiglot.model.suggestions import suggest_name
 from apiglot.output import limit_repeats
-from apiglot.sources import ImportResult
-from apiglot.sources.report import BrokenReference, LeftOut
+from apiglot.workspace.state import ProjectState
+
+if TYPE_CHECKING:  # Most previews need no importer.
+    from apiglot.sources import ImportResult
+    from apiglot.sources.report import BrokenReference, LeftOut
 
 
-def describe_broken_references(result: ImportResult, config: ConfigFile) -> list[str]:
+def describe_broken_references(result: ImportResult, project: ProjectState) -> list[str]:
     """Return a warning with the place of each broken reference, without `warning: `."""
     defined = {definition.name for definition in (result.whole or result.api).definitions()}
     warnings = []
-    for broken in _list_mistakes(result, config):
+    for broken in _list_mistakes(result, project):
         problem = f"$ref {broken.ref!r} has no target"
         if broken.cause:
             problem += f": {broken.cause}"
@@ -23,17 +28,26 @@ def describe_broken_references(result: ImportResult, config: ConfigFile) -> list
     return limit_repeats(warnings)
 
 
-def list_other_omissions(result: ImportResult, config: ConfigFile) -> list[LeftOut]:
+def list_other_omissions(result: ImportResult, project: ProjectState) -> list[LeftOut]:
     """Return what an import left out, except what `describe_broken_references` reports."""
-    reported = {broken.where for broken in _list_mistakes(result, config)}
+    reported = {broken.where for broken in _list_mistakes(result, project)}
     return [item for item in result.left_out if item.reason != "dangling-ref" or item.where not in reported]
 
 
-def _list_mistakes(result: ImportResult, config: ConfigFile) -> list[BrokenReference]:
-    """Return the broken references, except those to types that pages link to elsewhere."""
-    mistakes = []
-    for broken in result.broken_references:
-        is_kubernetes_type = broken.name.startswith(("io.k8s.api.", "io.k8s.apimachinery."))
-        if not is_kubernetes_type and broken.name not in config.links:
-            mistakes.append(broken)
-    return mistakes
+def may_have_broken_references(project: ProjectState) -> bool:
+    """Return whether the last import left out a reference that may be a mistake."""
+    omissions = (omission for source in project.imported.sources for omission in source.left_out)
+    missing = (omission.what for omission in omissions if omission.reason == "dangling-ref")
+    return any("://" not in name and not _is_documented_elsewhere(name, project) for name in missing)
+
+
+def _list_mistakes(result: ImportResult, project: ProjectState) -> list[BrokenReference]:
+    return [broken for broken in result.broken_references if not _is_documented_elsewhere(broken.name, project)]
+
+
+def _is_documented_elsewhere(name: str, project: ProjectState) -> bool:
+    """Return whether pages link a type that the sources lack: to another site, or to a hand-written definition."""
+    if is_built_in(name) or name in project.config.links:
+        return True
+    handwritten = (page for page in project.imported.pages() if not page.source)
+    return any(definition.name == name for page in handwritten for definition in page.definitions)

@@ -47,7 +47,7 @@ def describe_import(
     yield from map(StatusLine, suggest_source_locale(result.api, project.config))
     yield from describe_releases(api, project.config.release, sources)
     yield from map(create_warning, result.warning_summary)
-    yield from map(create_warning, describe_broken_references(result, project.config))
+    yield from map(create_warning, describe_broken_references(result, project))
     yield from warn_of_missing_descriptions(result.api)
     # These are not warnings, which would fail a project with `strict` for a mistake of its source.
     yield from map(StatusLine, _describe_undefined_schemes(result.api))
@@ -64,7 +64,7 @@ def _describe_effects(
     project: ProjectState, result: ImportResult, api: Api, sources: frozenset[str], kept: Container[EntryPath]
 ) -> Iterator[str]:
     """Yield one line for each thing that an import leaves out, removes, replaces or keeps."""
-    yield from (f"left out: {line}" for line in left_out_lines(list_other_omissions(result, project.config)))
+    yield from (f"left out: {line}" for line in left_out_lines(list_other_omissions(result, project)))
     in_sources = add_unlisted_parts(api, result.whole) if project.config.only and result.whole else api
     yield from _describe_removed_kinds(project.imported, in_sources)
     yield from _describe_other_removals(project.imported, in_sources, kept)
