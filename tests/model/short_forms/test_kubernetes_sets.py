@@ -15,8 +15,8 @@ STRATEGIC_PATCH = "application/strategic-merge-patch+json"
 PROXY = {"proxy", "proxy/{path}"}
 OF_POD = {"attach", "binding", "dynamic", "ephemeralcontainers", "eviction", "exec", "log", "portforward", "resize"}
 DIFFERENT_KINDS = {
-    # These have subresources of their own, which an author adds. A Namespace also has no Delete Collection.
-    "v1 Namespace": {"finalize", "DELETE /api/v1/namespaces"},
+    # These have subresources of their own, which an author adds.
+    "v1 Namespace": {"finalize"},
     "v1 Node": PROXY,
     "v1 Pod": PROXY | OF_POD,
     "v1 Service": PROXY,
@@ -32,7 +32,7 @@ DIFFERENT_KINDS = {
 def load_operations(operations, *, group="coordination.k8s.io", kind="Lease", sets=None):
     page = {"group": group, "version": "v1", "kind": kind, "plural": f"{kind.lower()}s", "scope": "Namespaced"}
     page |= {"operations": operations, "definitions": [{"name": kind}]}
-    path = f"{group.partition('.')[0]}/{kind.lower()}-v1.yaml"
+    path = f"{group.partition('.')[0] or 'core'}/{kind.lower()}-v1.yaml"
     files = {path: yaml.safe_dump(page), "operations.yaml": yaml.safe_dump({"sets": sets or {}})}
     (resource,) = load_model(files).resources
     return {operation.id: operation for operation in resource.operations}
@@ -92,6 +92,21 @@ def test_standard_gives_a_kind_of_kubernetes_its_real_operations_without_the_wat
     assert STRATEGIC_PATCH in standard["patchCoordinationV1NamespacedLease"].consumes
     assert standard == {name: operation for name, operation in kubernetes.items() if operation.action not in WATCHES}
     assert len(kubernetes) == len(standard) + 3
+
+
+@pytest.mark.parametrize(
+    ("group", "operations", "has_it"),
+    [
+        ("", "standard", False),
+        ("", {"extends": "kubernetes", "drop": ["delete-collection"]}, False),
+        ("", {"add": {"delete-collection": {"id": "purge", "action": "deletecollection", "path": "/purge"}}}, True),
+        ("example.com", "standard", True),
+    ],
+)
+def test_a_namespace_gets_no_delete_collection_unless_an_author_wrote_one(group, operations, has_it):
+    actions = {operation.action for operation in load_operations(operations, group=group, kind="Namespace").values()}
+
+    assert ("deletecollection" in actions) is has_it
 
 
 def test_a_custom_resource_in_a_group_of_kubernetes_keeps_its_operations():
