@@ -77,14 +77,13 @@ def test_the_download_has_the_keys_of_the_api(built):
 
 def test_catalogs_and_translated_guides_are_not_rewritten(frozen, built):
     new_title = re.compile(rb'#\. info\.title\n#: .*\nmsgid "Pottery"\nmsgstr ""\n\n')
-    # An upgrade writes the header with its format number, and without an empty comment above it.
-    header_changes = re.compile(rb"\A#\n|(?<=X-Apiglot-Catalog-Format: )\d+")
-
-    def read(folder):
-        return {name: header_changes.sub(b"", new_title.sub(b"", data)) for name, data in read_tree(folder).items()}
-
     for folder in ("locales", "docs/uk/guides"):
-        assert read(built / folder) == read(frozen / folder)
+        files = {name: new_title.sub(b"", content) for name, content in read_tree(built / folder).items()}
+        stored = read_tree(frozen / folder)
+        for name in stored:
+            if name.endswith((".pot", "archive.po")):
+                files[name] = files[name].replace(b"Catalog-Format: 10", b"Catalog-Format: 9")
+        assert files == stored
 
 
 def test_the_pull_request_that_only_upgrades_passes(repository):

@@ -3,7 +3,7 @@
 import polib
 import pytest
 from apiglot.i18n.languages.prose import is_prose
-from apiglot.i18n.po.formats import FORMAT
+from apiglot.i18n.po.formats import PO_FORMAT_HEADER
 
 from tests.i18n.projects import DESCRIPTIONS, configure, edit_entry, make_project, po_file, read_stats, render_page, run
 
@@ -101,7 +101,8 @@ def test_a_label_that_an_earlier_format_kept_in_english_stays_so(tmp_path):
     project = make_project(tmp_path, "en,de")
     edit_entry(project, "de", "Operations", "ui", msgstr="Operations")
     file = po_file(project, "de", "ui")
-    file.write_text(file.read_text(encoding="utf-8").replace(f"Format: {FORMAT}", "Format: 4"), encoding="utf-8")
+    name, number = PO_FORMAT_HEADER
+    file.write_text(file.read_text(encoding="utf-8").replace(f"{name}: {number}", f"{name}: 4"), encoding="utf-8")
 
     run(project, "update")
 

@@ -223,7 +223,7 @@ class Layout(Record, frozen=True, kw_only=True):
         if existing:
             header = merge_header(existing, self.title, self.source)
         else:
-            header = make_header(self.title, locale, self.source)
+            header = make_header(self.title, locale, self.source, domain=domain)
         return Catalog(
             domain=domain,
             locale=locale,

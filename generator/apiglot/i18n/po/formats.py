@@ -26,6 +26,7 @@
    Only known boilerplate is cut from the description of an operation or of metadata.
 10. A POT entry can have a previous msgid: the text that its last edit replaced, while a translation of it is outdated.
     A number inside a sentence starts no list, and wrapped lines of Chinese and Japanese are joined without a space.
+    POT files and archives record this number. Other PO files keep 9, and are migrated if the POT files lack a msgid.
 
 Since 0.10.0, the paragraph of the built-in `fieldManager` names `application/apply-patch+yaml`. Its old msgid
 identifies the entry to correct in a file of any format; see migrations/media_type.py.
@@ -40,11 +41,14 @@ from apiglot.errors import CatalogError
 from apiglot.i18n.po.entries import Catalog, Header
 
 FORMAT = 10
-"""Raise this only if a catalog can no longer be read without it. The number ends the header of each PO file, and PO
+"""The format of a project's catalogs, which its POT files record."""
+_PO_FORMAT = 9
+"""Raise this only if a PO file can no longer be read without it. The number ends the header of each PO file, and PO
 editors add their fields there, so a new one conflicts with translators' open branches."""
 _FUZZY_MODEL_TEXT_SINCE = 8
 _MODEL_TEXT_SINCE = _ONLY_USED_LABELS_SINCE = _ROUND_TRIPS_SINCE = 7
 FORMAT_HEADER = ("X-Apiglot-Catalog-Format", str(FORMAT))
+PO_FORMAT_HEADER = (FORMAT_HEADER[0], str(_PO_FORMAT))
 _FIRST_FORMAT_HEADER = ("X-Apiglot-Upgraded-From-Format", "1")
 """In the POT files of a project that went from format 1 straight to one in which PO files record their format."""
 

@@ -4,8 +4,9 @@ import re
 from collections.abc import Iterator
 
 from apiglot.config import ENGLISH
+from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.po.entries import Catalog, Header
-from apiglot.i18n.po.formats import FORMAT_HEADER
+from apiglot.i18n.po.formats import FORMAT_HEADER, PO_FORMAT_HEADER
 from apiglot.i18n.po.plurals import parse_plural_forms, plural_forms, plural_rule
 
 _CONTENT_TYPE = "text/plain; charset=UTF-8"
@@ -54,7 +55,7 @@ def read_source_locale(catalog: Catalog) -> str:
     return dict(catalog.header).get(_SOURCE_FIELD, "").strip() or ENGLISH
 
 
-def make_header(title: str, locale: str = "", source: str = ENGLISH) -> Header:
+def make_header(title: str, locale: str = "", source: str = ENGLISH, *, domain: str = "") -> Header:
     """Return the header of a new PO file, or of a POT file if there is no locale. It has no dates."""
     fields = [
         ("Project-Id-Version", " ".join(title.split())),
@@ -68,7 +69,12 @@ def make_header(title: str, locale: str = "", source: str = ENGLISH) -> Header:
         fields.append(("Plural-Forms", plural_forms(locale)))
     if source != ENGLISH:
         fields.append((_SOURCE_FIELD, language_code(source)))
-    return (*fields, FORMAT_HEADER)
+    return (*fields, FORMAT_HEADER if is_pot else _get_po_format(domain))
+
+
+def _get_po_format(domain: str) -> tuple[str, str]:
+    # No POT file tells whether an archive was migrated, and translators do not edit it.
+    return FORMAT_HEADER if domain == ARCHIVE else PO_FORMAT_HEADER
 
 
 def merge_header(existing: Catalog, title: str, source: str = ENGLISH) -> Header:
@@ -79,7 +85,7 @@ def merge_header(existing: Catalog, title: str, source: str = ENGLISH) -> Header
     fields.update((name, wanted) for name, _, wanted in header_problems(existing))
     if primary_language(read_source_locale(existing)) != primary_language(source):
         fields[_SOURCE_FIELD] = language_code(source)
-    fields.update([FORMAT_HEADER])
+    fields.update([_get_po_format(existing.domain)])
     return tuple(fields.items())
 
 
