@@ -9,6 +9,7 @@ import yaml
 from apiglot.project import Project
 
 from tests.commands.privacy.projects import configure
+from tests.compat.archives import read_file
 from tests.support.command_line import run_apiglot
 from tests.support.site_texts import edit, translate
 from tests.support.small_sources import write
@@ -174,6 +175,18 @@ def test_an_export_has_the_translation_and_links_a_parameter_to_its_operation(to
 
     assert re.search(r'shop(\.md)?#get-carts[)"].*Нове\.', page)
     assert 'id="release-1.1-texts"' in page
+
+
+@pytest.mark.parametrize("template", ["parts/release.md.j2", "formats/shared.md.j2"])
+def test_a_copy_of_the_released_template_prints_no_empty_heading_for_a_reworded_type(top, template):
+    record(top, with_note(OLD_NOTE), with_note(NEW_NOTE))
+    write(top, {f"templates/{template}": read_file(f"0.23.0/templates/{template}")})
+    run_apiglot("generate", "--format", "markdown", "--output", "out/{locale}")
+
+    page = read_page(top, "en") if template.startswith("parts/") else (top / "out/en/changes.md").read_text()
+
+    assert re.search(r"### .*Order.*\n\n- (`1`|<code>1</code>) description change\n", page)
+    assert "<del>characters.</del> <ins>bytes.</ins>" in page
 
 
 def test_an_entry_follows_its_operation_when_a_path_variable_is_renamed(top):
