@@ -40,6 +40,20 @@ _ASK = """async (queries) => {
   return answers;
 }"""
 
+# A request with an id, as MaterialX sends it, gets only the final answer.
+_ASK_FIRST = """(query) => new Promise((resolve, reject) => {
+  const [SETUP, QUERY, RESULT] = [0, 2, 3];
+  const worker = new Worker("assets/search/worker.js");
+  worker.onerror = reject;
+  worker.onmessage = ({ data: { type, data } }) => {
+    if (type !== RESULT) return;
+    worker.terminate();
+    resolve(data.items.flat().map(({ location }) => location));
+  };
+  worker.postMessage({ id: 0, type: SETUP });
+  worker.postMessage({ id: 1, type: QUERY, data: { query } });
+})"""
+
 
 class Row(NamedTuple):
     url: str
@@ -75,8 +89,13 @@ def ask_worker(home_page, queries):
     return [Answer([[Row(*row) for row in group] for group in groups]) for groups in answers]
 
 
+def ask_first(home_page, query):
+    """Return the URLs that a visitor's first query finds, before which no texts are loaded."""
+    return home_page.evaluate(_ASK_FIRST, query)
+
+
 @contextmanager
-def open_search(browser, site, pages, glossary):
+def open_search(browser, site, pages, glossary, *, is_first=False):
     """Index some pages with the text of a glossary, and yield a function that answers a query."""
     shutil.copytree(bundled_path("templates", "theme") / "assets/search", site / "assets/search")
     (site / "search").mkdir()
@@ -86,5 +105,5 @@ def open_search(browser, site, pages, glossary):
     with serving(site) as address, browser.new_page() as page:
         tab = Tab(page, address)
         tab.open("")
-        yield lambda query: ask_worker(page, [query])[0]
+        yield lambda query: ask_first(page, query) if is_first else ask_worker(page, [query])[0]
         assert tab.troubles == []

@@ -245,3 +245,12 @@ def test_untranslated_guides_leave_the_scores_of_the_reference_alone(search, bro
 
     with open_search(browser, tmp_path, [*PAGES, *guides], GLOSSARY) as search_with_guides:
         assert list_scores(search_with_guides(query)) == list_scores(search(query)) != []
+
+
+def test_a_first_query_is_corrected_only_if_the_descriptions_lack_it_too(browser, tmp_path):
+    status = {"text": "The verdict.", "rest": "It is HullHealthy or HullBroken."}
+    pages = [kind("Ship", SHIP, section("Ship", status=status), section("HullHealth", age={}))]
+
+    with open_search(browser, tmp_path, pages, GLOSSARY, is_first=True) as search_first:
+        assert f"{SHIP}#Ship-status" in search_first("HullHealthy")
+        assert f"{SHIP}#HullHealth" in search_first("HullHealtj")
