@@ -83,11 +83,12 @@ class ReleaseEntries:
         request, _ = split_label(change.label)
         # A change of the kind itself needs no link, because the heading has one.
         has_link = (is_named or change.field or request) and not operations
+        link = replace(place.link, text=label) if has_link else None
         badges = place.badges if shows_stage and change.rule in _RULES_WITH_STAGES else ()
         return ChangeRow(
             sentence=Phrase(msgid=sentence).filled(**filled),
             level=level,
-            link=replace(place.link, text=label) if has_link else None,
+            link=link,
             users=_count_users(change),
             spelled=tuple((name, text) for name, text in spelled.items() if name in filled and text.words),
             badges=tuple(badge for badge in badges if badge.id in _STAGE_BADGES),
