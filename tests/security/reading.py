@@ -29,7 +29,7 @@ ATTRIBUTES = frozenset(
     data-path-notes data-schema data-value data-minimal data-conditional data-described
     data-alternatives data-body data-draft data-encoding data-headers data-media data-none
     data-anonymous data-connection data-credential data-generated data-invalid data-other data-request data-server
-    data-scheme data-variables
+    data-scheme data-variables data-absent
     data-comma data-original data-originals data-search-exclude data-search-failed data-page data-anchors
     """.split(),  # noqa: SIM905 - a hundred quotes would hide the words
 )
