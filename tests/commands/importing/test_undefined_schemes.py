@@ -32,8 +32,12 @@ def list_notices(result):
 
 
 @pytest.mark.slow
-def test_an_import_names_each_scheme_once(apiglot):
+def test_an_import_names_each_scheme_once(apiglot, tmp_path):
     assert list_notices(apiglot("init", "api", "shop.json", "--locales", "en")) == NOTICES
+    assert list_notices(apiglot("--project", "api", "sync")) == []
+
+    source = tmp_path / "shop.json"
+    source.write_text(source.read_text(encoding="utf-8").replace("/loans", "/books"), encoding="utf-8")
     assert list_notices(apiglot("--project", "api", "import", "shop.json", "--update", "--strict")) == NOTICES
 
 
