@@ -13,7 +13,7 @@ from apiglot.commands.translating.reviewing import publish_copies
 from apiglot.i18n.merging.provenance import record_model_written
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import format_po, read_po
-from apiglot.i18n.po.formats import FORMAT
+from apiglot.i18n.po.formats import FORMAT, PO_FORMAT_HEADER
 from apiglot.i18n.review.built_in_review import make_copy
 from msgspec.structs import replace
 
@@ -22,6 +22,7 @@ from tests.support.git_commands import git
 from tests.support.small_sources import snapshot
 
 MODEL = "model/kitchen/kettle-v1.yaml"
+_, PO_FORMAT = PO_FORMAT_HEADER
 CATALOG = "locales/uk/LC_MESSAGES/kitchen.po"
 ENGLISH, UKRAINIAN = "A kettle boils water.", "Чайник кипʼятить воду."
 DOUBT = "# Doubtful: it only warms the water\n"
@@ -195,7 +196,7 @@ def test_an_entry_of_format_7_keeps_its_state(kitchen, flags, text, expected):
     (stored,) = polib.pofile(str(kitchen / CATALOG))
     provenance = "Written for English {}; text {}, model-written.".format(*re.findall(r":(\w{8})", stored.tcomment))
     changes = {stored.tcomment: provenance, "#, fuzzy\n": flags, UKRAINIAN: text}
-    for old, new in (*changes.items(), (f"Format: {FORMAT}", "Format: 7")):
+    for old, new in (*changes.items(), (f"Format: {PO_FORMAT}", "Format: 7")):
         edit(kitchen / CATALOG, old, new)
     (kitchen / "locales/uk/model-written.txt").unlink()
 
@@ -207,11 +208,11 @@ def test_an_entry_of_format_7_keeps_its_state(kitchen, flags, text, expected):
     assert (text, expected[1] != "project") == (stored.msgstr, stored.fuzzy)
 
 
-@pytest.mark.parametrize(("number", "origin"), [(6, "built-in"), (7, "built-in"), (FORMAT, "project")])
+@pytest.mark.parametrize(("number", "origin"), [(6, "built-in"), (7, "built-in"), (PO_FORMAT, "project")])
 def test_a_missing_flag_approves_nothing_in_a_stale_file_of_an_earlier_format(kitchen, number, origin):
     file = kitchen / CATALOG
     file.write_text(re.sub(r"(?m)^#.*\n", "", file.read_text(encoding="utf-8")), encoding="utf-8")
-    edit(file, f"Format: {FORMAT}", f"Format: {number}")
+    edit(file, f"Format: {PO_FORMAT}", f"Format: {number}")
 
     for _ in range(2):
         assert (UKRAINIAN, origin) == look_up(kitchen)
@@ -285,7 +286,7 @@ def test_a_copy_of_the_repository_in_format_6_stays_translated_and_labelled(tmp_
         shutil.copytree(bundled_path(name), tmp_path / name)
     (tmp_path / "apiglot.yml").write_text("locales: [en, uk]\n")
     for file in tmp_path.glob("locales/uk/*/*.po"):
-        edit(file, f"Format: {FORMAT}", "Format: 6")
+        edit(file, f"Format: {FORMAT if file.stem == 'archive' else PO_FORMAT}", "Format: 6")
     edit(tmp_path / "locales/uk/LC_MESSAGES/storage.po", '"Специфікація драйвера CSI."', '"Опис драйвера CSI."')
 
     for _ in range(2):
