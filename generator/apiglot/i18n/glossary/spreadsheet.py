@@ -73,8 +73,11 @@ def _read_rows(
 
 def _trim_lines(cell: str) -> str:
     """Return a cell with single spaces, and without empty lines."""
-    lines = (" ".join(line.split()) for line in cell.splitlines())
-    return "\n".join(filter(None, lines))
+    lines = cell.splitlines()
+    if len(lines) <= 1:  # Every command reads thousands of such cells.
+        return " ".join(cell.split())
+    trimmed = (" ".join(line.split()) for line in lines)
+    return "\n".join(filter(None, trimmed))
 
 
 def _find_header(lines: list[str], required: Sequence[str], where: str) -> tuple[int, str, list[str]]:
