@@ -1417,7 +1417,7 @@ io.k8s.api.core.v1.HTTPGetAction/protocol:
   78290dd17773dcfc 58a63665d36dac3b A12AAAA: Якщо nil, стандартно — HTTP/1.1.
 - 8ccf2d4e58085bd0 4AAAA18: використовує HTTP/1.1 (чинне стандартне значення).
 - b2c5acd51ce91060 4AAAA: використовує HTTP/2.
-  b5ad735295a9f453 1f86ae55f7df1d06 A75AAAA: Наразі підтримується лише незашифроване зʼєднання без узгодження протоколу (h2c, prior knowledge), і лише зі схемою HTTP.
+  b5ad735295a9f453 1f86ae55f7df1d06 A75AAAA: Наразі підтримується лише незашифроване зʼєднання (h2c) без узгодження протоколу (prior knowledge), і лише зі схемою HTTP.
 io.k8s.api.core.v1.HTTPGetAction/scheme:
 - 179f5f2221d58586 A32: Схема для підключення до хоста.
   0b95cb850d35c479 44da79d28b384b6c A9AAAA: Стандартно — HTTP.
