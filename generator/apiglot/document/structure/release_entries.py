@@ -16,19 +16,15 @@ from apiglot.changes.shared_changes import WHOLE_OPERATION
 from apiglot.changes.wording import format_name
 from apiglot.document import phrases
 from apiglot.document.nodes import ChangeRow, Link, Phrase, TextChange, TextPart, TypeText, TypeWord
+from apiglot.document.structure.release_labels import INLINE_TYPE, LEVELS, MARKS, only_documents_requirement
 from apiglot.document.structure.release_places import PARAMETER_LOCATIONS, Places, split_label
 from apiglot.document.structure.sitemap import SiteMap
-from apiglot.kubernetes.schema import is_stable_built_in
 from apiglot.model.api import Api, ReleaseChange
 from apiglot.model.types import Ref, parse_type
 from apiglot.text.literals import find_literals, mask_literals
 
 NOTHING = "—"
 """Shown in place of a missing value."""
-LEVELS = {"error": phrases.CHANGE_BREAKS, "warning": phrases.CHANGE_MAY_BREAK}
-INLINE_TYPE = "operations."
-"""Starts the name of a type that an operation defines. The last part of that name says little: `response.200`."""
-_MARKS = {"field-became-required": phrases.MARKED_REQUIRED, "field-became-optional": phrases.UNMARKED_REQUIRED}
 _RULES_WITH_TYPES = frozenset({"field-added", "field-removed", "type-changed", "body-added", "body-removed"})
 """Rules whose values are types."""
 _RULES_WITH_STAGES = frozenset({"field-added", "parameter-added", "operation-added"})
@@ -38,16 +34,6 @@ _PART_NAMES = {"consumes": "body", "produces": "response", "security": "", "serv
 _UNION = re.compile(r" union (\S+) \(.*\)$")
 """Matches the end of `Profile union type (file (File))`, a choice by the field `type`."""
 _WORD = re.compile(r"\S+")
-
-
-def only_documents_requirement(change: ReleaseChange) -> bool:
-    """Return whether Kubernetes added or removed the mark `required` in a stable type.
-
-    Its server validates in Go code and not by the document, and its policy forbids a new requirement in a stable
-    version. So the mark corrects the document: 1.37 marks `FlowSchema.spec`, without which 1.34 refuses an object too.
-    A record cannot tell whether a server relaxed its validation too, so the page speaks only of the mark.
-    """
-    return change.rule in _MARKS and is_stable_built_in(change.type)
 
 
 class ReleaseEntries:
@@ -63,7 +49,7 @@ class ReleaseEntries:
         sentence = get_rule(change.rule).text(change.variant)
         level = LEVELS.get(change.level)
         if only_documents_requirement(change):
-            sentence, level = _MARKS[change.rule].msgid, None
+            sentence, level = MARKS[change.rule].msgid, None
 
         label = self._format_label(change)
         values = {"label": label, "type": label, "base": change.base, "revision": change.revision}

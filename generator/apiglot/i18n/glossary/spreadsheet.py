@@ -60,7 +60,7 @@ def _read_rows(
             if _has_unclosed_quote(lines[start:end], delimiter, len(columns)):
                 message = 'a quote in this row is never closed; close it, and write a quote inside a cell as ""'
                 raise CatalogError(message, where=where, lineno=start + 1)
-            cells = [_trim_lines(cell) for cell in raw_cells]
+            cells = [_trim_lines(cell) if cell else "" for cell in raw_cells]
             if any(cells[len(columns) :]):
                 message = f"too many cells; put quotes around a cell that contains {delimiter!r}"
                 raise CatalogError(message, where=where, lineno=start + 1)
