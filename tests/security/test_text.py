@@ -20,6 +20,7 @@ from msgspec.structs import replace
 
 from tests.document.rendered_text import shown, squeezed
 from tests.security.fuzzing import ROUNDS
+from tests.support.bracketed_types import make_bracket_remover
 from tests.support.real_sites import LOCALES, built
 from tests.support.shared_folders import Once
 
@@ -80,6 +81,7 @@ class Expected:
 
     def __init__(self, api: Api, translations: Translations) -> None:
         self._translations = translations
+        self._remove_brackets = make_bracket_remover(api)
         self.definitions = {definition.name: definition for definition in api.definitions()}
         self.operations = {(operation.method, operation.path): operation for operation in api.operations()}
         self.parameters: dict[str, Parameter] = {parameter.key: parameter for parameter in api.parameters}
@@ -88,7 +90,7 @@ class Expected:
         """A description in this locale."""
         return map_texts(
             parse_description(description).blocks,
-            lambda each: replace(each, text=each.text and self._translations.text(each.text)[0]),
+            lambda each: replace(each, text=each.text and self._remove_brackets(self._translations.text(each.text)[0])),
         )
 
     def pieces(self, blocks: Iterable[Block]) -> Iterator[str]:

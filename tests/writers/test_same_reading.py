@@ -15,6 +15,7 @@ from msgspec.structs import replace
 
 from tests.i18n.projects import make_project, po_file
 from tests.sources.real import kubernetes_releases, require_release
+from tests.support.bracketed_types import make_bracket_remover
 from tests.writers import shown_text
 from tests.writers.fixture import FORMATS
 from tests.writers.random_translations import WORDS, make_message
@@ -131,10 +132,12 @@ def kubernetes():
 def translated(request, kubernetes):
     """The Document of a language, and a function that reads the msgstr of a message."""
     document = build_document(kubernetes, request.param)
+    # Some outputs print a link's target after its label, so a run of text ends there.
+    remove_brackets = make_bracket_remover(kubernetes.api, suffix="\n")
 
     @cache
     def expect(msgid, context):
-        return read_msgstr(document.locale.translations.lookup(msgid, context).text, msgid)
+        return read_msgstr(remove_brackets(document.locale.translations.lookup(msgid, context).text), msgid)
 
     return document, expect
 
