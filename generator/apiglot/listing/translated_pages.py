@@ -5,7 +5,7 @@ translated, as in `translated_from: v1a2b3c4d`. If the original now has another 
 """
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from hashlib import sha256
 from os.path import realpath
 from pathlib import Path
@@ -89,6 +89,15 @@ def list_translated_locales(config: ConfigFile) -> list[str]:
     return [code for code in config.locale_codes if code not in {config.source_locale, PSEUDO_LOCALE}]
 
 
+def select_catalog_pages(config: ConfigFile, src_uris: Iterable[str]) -> set[str]:
+    """Return the pages that `translations.pages` names. A language that borrows one translates it in a PO file."""
+    if not config.translations.pages:
+        return set()
+    from pathspec import GitIgnoreSpec  # noqa: PLC0415 - slow to load
+
+    return set(GitIgnoreSpec.from_lines(config.translations.pages).match_files(filter(is_page, src_uris)))
+
+
 def list_written_pages(folder: Folder) -> dict[str, bytes]:
     """Return the published pages that Apiglot does not generate, sorted by `src_uri`."""
     pages = {name: folder.read(name) for name in sorted(folder.published) if is_page(name)}
@@ -117,6 +126,7 @@ def compare_translations(
     for locale, pages in translations.items():
         own = open_folder(locale)
         borrowed = list_locale_files(own, source if find_lender(config, locale) else None).borrowed
+        borrowed -= select_catalog_pages(config, borrowed)  # Nobody is asked to write a file for these.
         for src_uri, checksum in checksums.items():
             own_uri = find_counterpart(src_uri, own)
             is_link = realpath(docs / locale / own_uri) == realpath(docs / config.source_locale / src_uri)

@@ -5,8 +5,8 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from apiglot.commands.checking.site.original_history import MAX_REVISIONS, find_diff_commands
 from apiglot.listing.translated_pages import compute_checksum
+from apiglot.workspace.original_history import MAX_REVISIONS, find_diff_commands
 
 from tests.support.git_commands import git
 

@@ -5,6 +5,8 @@ from typing import NamedTuple
 
 from apiglot.errors import CatalogError
 from apiglot.files.conflicts import Conflict, split_sides
+from apiglot.i18n.extraction.texts import OWN_PAGES
+from apiglot.i18n.merging.moved_pages import find_moves
 from apiglot.i18n.po.entries import Catalog
 from apiglot.i18n.po.files import read_po_with_duplicates
 from apiglot.i18n.po.formats import require_known_format
@@ -41,6 +43,10 @@ def read_sides(conflict: Conflict, empty: Catalog, interpret: Interpreter) -> Si
                 raise CatalogError(message, where=conflict.path) from None
             # Both sides have repaired the file, so every entry counts as new.
             versions.append(empty)
+    if empty.domain == OWN_PAGES:
+        # If one side has renamed a page, the other side's work on it gets the new name too.
+        for side in (1, 2):
+            versions = list(map(find_moves(versions[0].by_key, versions[side].by_key).apply, versions))
     return Sides(*(join_duplicate_entries(version, keep_rivals=False) for version in versions))
 
 

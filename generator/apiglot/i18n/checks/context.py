@@ -14,7 +14,7 @@ from apiglot.i18n.extraction.texts import parse_reference
 from apiglot.i18n.glossary.kind_names import KindNames
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.languages.source_language import SourceLanguage
-from apiglot.i18n.po.entries import MessageKey, PoEntry, is_site_text
+from apiglot.i18n.po.entries import MessageKey, PoEntry, is_page_text, is_site_text
 from apiglot.record import Record
 
 
@@ -55,7 +55,7 @@ class CheckContext(Record, frozen=True, kw_only=True, dict=True):
 
     def find_source_locale(self, entry: PoEntry) -> str:
         """Return the language that an entry's msgid was written in."""
-        if self.source.is_english or is_site_text(entry.key):
+        if self.source.is_english or is_site_text(entry.key) or is_page_text(entry.key):
             return self.source.locale
         if self.source.is_native(self.locale, self.source.of_label(entry.msgid)):
             # The locale needs no such label, so this is a text of the API with the same spelling.

@@ -30,7 +30,16 @@ from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.extraction.urls import URL
 from apiglot.i18n.languages.grammar import MODIFIERS
 from apiglot.i18n.languages.source_language import reword_for_source
-from apiglot.i18n.po.entries import MAYBE_OUTDATED, Catalog, Header, MessageKey, PoEntry, is_example, is_unsegmented
+from apiglot.i18n.po.entries import (
+    MAYBE_OUTDATED,
+    Catalog,
+    Header,
+    MessageKey,
+    PoEntry,
+    is_example,
+    is_page_text,
+    is_unsegmented,
+)
 from apiglot.i18n.po.headers import header_problems
 from apiglot.i18n.po.plurals import plural_rule
 from apiglot.model.suggestions import find_similar_name
@@ -215,7 +224,7 @@ def _check_pair(pair: Pair, context: CheckContext, limits: LengthLimits, recall:
     if is_unsegmented(pair.entry.key):
         yield from _check_unsegmented(pair.entry, context, limits, recall)
         return
-    if pair.entry.msgid in context.commonmark and not pair.ui:
+    if is_page_text(pair.entry.key) or (pair.entry.msgid in context.commonmark and not pair.ui):
         pair = Pair(pair.entry, is_markdown=True)
     if _has_english_source(pair, context):
         yield from _run_checks(pair, drop_unrepeated_opening(pair, context), context, limits, recall)

@@ -8,10 +8,11 @@ import re
 from collections.abc import Iterable, Iterator
 from datetime import date
 from html import unescape
+from urllib.parse import quote
 
 from apiglot.i18n.extraction.messages import Message
-from apiglot.i18n.extraction.texts import UI, TextPath
-from apiglot.i18n.po.entries import NAV_TITLE, OVERRIDE, Catalog, MessageKey, is_site_text
+from apiglot.i18n.extraction.texts import UI, TextPath, parse_reference
+from apiglot.i18n.po.entries import NAV_TITLE, OVERRIDE, Catalog, MessageKey, is_page_text, is_site_text
 
 _TAG = re.compile(r"<[A-Za-z/!][^<>]*>")
 """`<code>` and `</b>`, but not `a < b`."""
@@ -79,20 +80,23 @@ def create_override_key(text: str, context: str = "") -> MessageKey:
     return f"{OVERRIDE}: {context}" if context else OVERRIDE, " ".join(text.split())
 
 
-def iter_recorded_site_texts(pots: Iterable[Catalog], catalogs: Iterable[Catalog]) -> Iterator[Message]:
-    """Yield the messages that the last update found, each for the locales whose `ui.po` lists it."""
-    ui_catalogs = [catalog for catalog in catalogs if catalog.domain == UI]
-    ui_pot = next((pot for pot in pots if pot.domain == UI), Catalog(domain=UI))
+def iter_recorded_site_texts(
+    pots: Iterable[Catalog], catalogs: Iterable[Catalog], domain: str = UI
+) -> Iterator[Message]:
+    """Yield the messages that the last update found in a domain, each for the locales whose PO file lists it."""
+    ui_catalogs = [catalog for catalog in catalogs if catalog.domain == domain]
+    ui_pot = next((pot for pot in pots if pot.domain == domain), Catalog(domain=domain))
     for key, entry in ui_pot.by_key.items():
-        if is_site_text(key) and entry.references:
+        if (is_site_text(key) or is_page_text(key)) and entry.references:
+            paths = tuple(map(parse_reference, entry.references))
             yield Message(
                 msgid=entry.msgid,
                 msgctxt=entry.msgctxt,
                 msgid_plural=entry.msgid_plural,
-                domain=UI,
+                domain=domain,
                 comment=entry.comment,
-                paths=tuple(TextPath(owner=file) for file in entry.references),
-                file=entry.references[0],
+                paths=paths,
+                file=quote(paths[0].owner) if paths[0].block else entry.references[0],
                 flags=entry.flags,
                 locales=tuple(catalog.locale for catalog in ui_catalogs if key in catalog.by_key),
                 is_counted=False,

@@ -45,6 +45,8 @@ COMMON = "common"
 CORE = "core"
 UI = "ui"
 ARCHIVE = "archive"
+OWN_PAGES = "own_pages"
+"""The domain of hand-written pages. Not `pages`, which an API can have as a group or tag."""
 _RESERVED_DOMAINS = frozenset({COMMON, CORE, UI, ARCHIVE})
 _MODEL = "model"
 _APIMACHINERY = "io.k8s.apimachinery."

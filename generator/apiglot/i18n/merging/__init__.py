@@ -3,6 +3,7 @@
 merge.py is the entry point, and decides which translation a changed message starts with. It uses these modules:
 
     predecessors.py     the message that a new one replaced; stale_po_files.py does that for an out-of-date file
+    moved_pages.py      gives the entries of a renamed page, or of a moved paragraph, their new msgctxt
     rewordings.py       the previous wording of a title in `nav`, or of an override's string
     last_edits.py       keeps the text that an edit replaced in the POT file, for `update --accept`
     inheritance.py      the translation that a new message gets from the one that it replaced

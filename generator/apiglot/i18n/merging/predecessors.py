@@ -5,15 +5,17 @@ unchanged ones, and the rest are paired by their shared words. For `[A, B]` and 
 """
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
+from itertools import groupby
+from operator import itemgetter
 from typing import NamedTuple
 
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import parse_reference
 from apiglot.i18n.merging.renames import PlacedText, pair_renamed
 from apiglot.i18n.merging.rewordings import pair_rewordings
-from apiglot.i18n.po.entries import MessageKey, PoEntry
+from apiglot.i18n.po.entries import MessageKey, PoEntry, is_page_text
 
 Blocks = Mapping[str, Mapping[int, MessageKey]]
 """The messages of each description, by its path and then by block number."""
@@ -86,9 +88,21 @@ def find_predecessors(old: Iterable[PoEntry], messages: Iterable[Message]) -> di
     paired = old_keys | predecessors.keys()
     unpaired = [(place, key) for place, key in _list_texts_only_in(now, before) if key not in paired]
     renamed = pair_renamed(_list_texts_only_in(before, now), unpaired)
-    for new_key, old_key in (*renamed, *pair_rewordings(old, messages)):
+    moved = _pair_moved_blocks(old, messages, paired)
+    for new_key, old_key in (*renamed, *moved, *pair_rewordings(old, messages)):
         predecessors.setdefault(new_key, {})[old_key] = Predecessor(old_key, field="")
     return {key: tuple(candidates.values()) for key, candidates in predecessors.items()}
+
+
+def _pair_moved_blocks(
+    old: Iterable[PoEntry], messages: Sequence[Message], paired: Collection[MessageKey]
+) -> Iterator[tuple[MessageKey, MessageKey]]:
+    """Pair the blocks of hand-written pages that were both edited and moved, within a page or to another."""
+    keys = dict.fromkeys(message.key for message in messages if is_page_text(message.key))
+    removed = [entry.key for entry in old if is_page_text(entry.key) and entry.key not in keys]
+    for context, added in groupby((key for key in keys if key not in paired and removed), key=itemgetter(0)):
+        # Of equal texts, that of the same page wins.
+        yield from find_closest(added, sorted(removed, key=lambda key: key[0] != context))
 
 
 def _list_texts_only_in(blocks: Blocks, other: Blocks) -> list[PlacedText]:
@@ -170,7 +184,8 @@ def _pair_changed_blocks(
         closest = max(old, key=lambda old_key: likeness(old_key, new_key))
         resembles_old_block = is_related(closest, new_key)
         has_same_count = len(old) == len(new)
-        if has_same_count and (is_related(old[position], new_key) or not resembles_old_block):
+        is_in_place = has_same_count and likeness(old[position], new_key) >= likeness(closest, new_key)
+        if is_in_place or (has_same_count and not resembles_old_block):
             # Edited in place, or rewritten so much that only its position is left to go by.
             yield [old[position]], new_key
         elif len(joined) > 1:

@@ -23,6 +23,8 @@ from apiglot.site.locale.home import GENERATED_PART, OVERVIEW_END, OVERVIEW_STAR
 from apiglot.text.translated.direction import is_right_to_left
 from apiglot.writers.pages.snippets import PARTIALS, Snippet, expand_snippets
 
+COVERAGE = "translation_coverage"
+"""The key in `page.meta` of the `PageCoverage` of a borrowed page that catalog_pages.py has translated."""
 _TRANSLATION = "data-original"
 """The attribute that marks each translated text of a partial."""
 _BLOCK_MARKER = re.compile(r"^[ \t]*-+8<-+$", re.MULTILINE)
@@ -35,6 +37,11 @@ _OPENING_TITLE = re.compile(r"\s*<h1\b(?P<rest>.*?</h1>)", re.DOTALL)
 def is_borrowed(page: Page) -> bool:
     """Return whether a page comes from the folder of the source language."""
     return isinstance(page.file, BorrowedFile)
+
+
+def remove_language_marks(markdown: str) -> str:
+    """Return a translated page without the `<span lang="en">` around its untranslated blocks."""
+    return re.sub(r'<span lang="[\w-]+"(?: class="english")?>(.*?)</span>', r"\1", markdown)
 
 
 class BorrowedPages:
@@ -50,6 +57,8 @@ class BorrowedPages:
     def set_canonical_url(self, page: Page, blog: BlogPages) -> None:
         """Name the source page as the one to index. A home page stays indexed, as its generated part is translated."""
         if page.file.src_uri in HOME_PAGES:
+            return
+        if COVERAGE in page.meta and not page.meta[COVERAGE].is_mostly_english:
             return
         url = str(page.meta.get("canonical") or blog.find_url(self._source, page) or page.url).removeprefix("./")
         if url.startswith(("https://", "http://", "/")):
@@ -102,7 +111,7 @@ class BorrowedPages:
     def mark_sidebar_titles(self, pages: Iterable[Page]) -> None:
         """Give a language to the titles that the sidebar takes from these pages."""
         for page in pages:
-            if page.is_homepage:
+            if page.is_homepage or COVERAGE in page.meta:
                 continue  # Its entry has a translated label.
             wrap_sidebar_title(page, self._wrap_title)
             if page.is_index and page.parent and page.parent.title == page.title:
@@ -110,6 +119,9 @@ class BorrowedPages:
 
     def mark_content(self, page: Page) -> None:
         """Give a page's content and table of contents their language, and add the notice."""
+        if COVERAGE in page.meta:
+            page.content = self._notices.annotate(page.content or "", page.meta[COVERAGE])
+            return
         before, generated, after = _split_at_generated_part(page)
         if "<h1" not in (page.content or ""):  # The theme would add the title outside the content.
             before = f"<h1>{page.title}</h1>\n{before}"

@@ -28,6 +28,16 @@ def find_diff_commands(revisions: Iterable[tuple[Path, str]]) -> dict[tuple[Path
 
     The commands work in the current directory. The result is empty without git or a repository.
     """
+    return {key: _format_command(top, path, commit) for key, (top, path, commit, _) in _locate(revisions).items()}
+
+
+def find_originals(revisions: Iterable[tuple[Path, str]]) -> dict[tuple[Path, str], bytes]:
+    """Return the content of each original as it was when it had a checksum, if its history has that."""
+    return {key: page for key, (*_, page) in _locate(revisions).items()}
+
+
+def _locate(revisions: Iterable[tuple[Path, str]]) -> dict[tuple[Path, str], tuple[Path, str, str, bytes]]:
+    """Return the repository, path, commit and content of each revision that can be found."""
     # The history of a page behind a symbolic link is that of its target, which can be in a submodule.
     targets = {(file, checksum): file.resolve() for file, checksum in revisions}
     repositories: dict[Path, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
@@ -36,19 +46,19 @@ def find_diff_commands(revisions: Iterable[tuple[Path, str]]) -> dict[tuple[Path
         if (top / ".git").exists():
             repositories[top][target.relative_to(top).as_posix()].add(checksum)
 
-    commands = {}
+    found = {}
     for top, checksums in repositories.items():
-        for path, checksum, commit in _search_history(top, checksums):
-            commands[top / path, checksum] = _format_command(top, path, commit)
+        for path, checksum, commit, page in _search_history(top, checksums):
+            found[top / path, checksum] = top, path, commit, page
     return {
-        (file, checksum): commands[target, checksum]
+        (file, checksum): found[target, checksum]
         for (file, checksum), target in targets.items()
-        if (target, checksum) in commands
+        if (target, checksum) in found
     }
 
 
-def _search_history(top: Path, checksums: Mapping[str, set[str]]) -> Iterator[tuple[str, str, str]]:
-    """Yield each path and checksum with the latest commit that gave the file that checksum."""
+def _search_history(top: Path, checksums: Mapping[str, set[str]]) -> Iterator[tuple[str, str, str, bytes]]:
+    """Yield each path and checksum with the latest commit that gave the file that checksum, and the file."""
     history = _list_commits(top, checksums.keys())
     wanted = {path: set(checksums[path]) for path in history}
     for batch in _BATCHES:
@@ -60,7 +70,7 @@ def _search_history(top: Path, checksums: Mapping[str, set[str]]) -> Iterator[tu
             commit, _, path = name.partition(":")
             if wanted[path] and (checksum := compute_checksum(page)) in wanted[path]:
                 wanted[path].remove(checksum)
-                yield path, checksum, commit
+                yield path, checksum, commit, page
 
 
 def _list_commits(top: Path, paths: Collection[str]) -> dict[str, list[str]]:

@@ -1,0 +1,49 @@
+"""Read the hand-written pages that are translated in PO files, for the commands that update the catalogs."""
+
+import posixpath
+from collections.abc import Collection, Iterable, Iterator
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from apiglot.config import ConfigFile
+from apiglot.harvest.record import read_harvested
+from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.page_texts import extract_page, join_page_messages
+from apiglot.listing.files import Folder, list_locale_files, scan_folder, split_page
+from apiglot.listing.translated_pages import find_counterpart, select_catalog_pages
+from apiglot.workspace.site_settings import read_site_settings
+
+
+def read_page_texts(
+    root: Path, config: ConfigFile, locales: Iterable[str], harvesting: Collection[str] = ()
+) -> list[Message]:
+    """Return the messages of the pages, each for the locales that borrow a page with it, or have harvested theirs.
+
+    So a language's own file asks for no translation, and neither does a page that MkDocs' settings withhold.
+    `harvesting` has the files that are being harvested.
+
+    Raises:
+        ConfigError: The settings of MkDocs cannot be read.
+    """
+
+    def open_folder(locale: str) -> Folder:
+        return scan_folder(root / config.paths.docs / locale, read_site_settings(root, locale))
+
+    source = open_folder(config.source_locale)
+    borrowers: dict[str, list[str]] = {}
+    for locale in locales:
+        listing = list_locale_files(open_folder(locale), source)
+        harvested = {*read_harvested(root, config.paths.locales, locale).values(), *harvesting}
+        own = (name for name in listing.own if posixpath.normpath(f"{config.paths.docs}/{locale}/{name}") in harvested)
+        moving = (find_counterpart(name, source) for name in own)
+        for src_uri in select_catalog_pages(config, (*listing.borrowed, *moving)):
+            borrowers.setdefault(src_uri, []).append(locale)
+
+    def iter_uses() -> Iterator[Message]:
+        for src_uri in sorted(borrowers):
+            file = posixpath.normpath(f"{config.paths.docs}/{config.source_locale}/{src_uri}")
+            for message in extract_page(file, src_uri, *split_page(source.read(src_uri))):
+                yield replace(message, locales=tuple(borrowers[src_uri]))
+
+    return join_page_messages(iter_uses())
