@@ -31,7 +31,7 @@ test-site: setup ## build a copy of the site and test it, in a browser too if Ch
 	@$(BIN)/python -m pytest tests/repository/test_site.py tests/browser/test_delivered_site.py $(ARGS)
 
 check: setup ## check the program's formatting, lint, types and import layers
-	@failed=; for each in "ruff format --check ." "ruff check ." mypy "mypy bench tools" lint-imports; do \
+	@failed=; for each in "ruff format --check ." "ruff check ." mypy "mypy tools" lint-imports; do \
 		echo "== $$each"; $(BIN)/$$each || failed="$$failed, $$each"; done; \
 		test -z "$$failed" || { echo "Failed: $${failed#, }" >&2; exit 1; }
 
@@ -71,17 +71,17 @@ pictures: setup ## retake the pictures of the README and the manual; needs Chrom
 
 .PHONY: lint-js
 lint-js: build/eslint/.ready ## lint the theme's JavaScript; needs Node.js 26
-	@build/eslint/node_modules/.bin/eslint templates
+	@build/eslint/node_modules/.bin/eslint --config tools/eslint.config.mjs templates
 
 LOCK = $(TOOLS)/bin/uv pip compile pyproject.toml --universal --python-version 3.14 --generate-hashes \
 	--no-emit-index-url --no-emit-find-links --custom-compile-command "make lock" --quiet
 # The runtime lock is a subset of the full one, plus hatchling to install this project.
 lock: $(TOOLS)/.ready ## write both lock files from pyproject.toml; upgrade with ARGS=--upgrade
-	@$(LOCK) --group dev --output-file requirements.lock $(ARGS)
-	@echo hatchling | $(LOCK) - --constraint requirements.lock --no-annotate --output-file requirements-runtime.lock
+	@$(LOCK) --group dev --output-file tools/requirements.lock $(ARGS)
+	@echo hatchling | $(LOCK) - --constraint tools/requirements.lock --no-annotate --output-file tools/requirements-runtime.lock
 
 audit: $(TOOLS)/.ready ## check the locked dependencies for known vulnerabilities
-	@$(TOOLS)/bin/pip-audit --requirement requirements.lock --require-hashes --disable-pip --strict --progress-spinner off $(ARGS)
+	@$(TOOLS)/bin/pip-audit --requirement tools/requirements.lock --require-hashes --disable-pip --strict --progress-spinner off $(ARGS)
 
 ##@ More tests and measurements
 
@@ -121,7 +121,7 @@ fuzz: setup ## run the security property tests with ROUNDS times as many cases a
 
 DATA ?= $(or $(APIGLOT_DATA),build/data)
 bench: setup ## measure speed and page sizes; select rows with ARGS="peer whole"
-	@$(BIN)/python -m bench --data $(DATA) --rounds $(ROUNDS) $(ARGS)
+	@$(BIN)/python -m tools.bench --data $(DATA) --rounds $(ROUNDS) $(ARGS)
 
 ##@ Data and programs for those tests
 
@@ -164,7 +164,7 @@ release-check: setup ## check the README, the house style, and that the Ukrainia
 	@$(BIN)/python -m pytest -m "release or (maintainer and not exhaustive)" $(ARGS)
 
 .PHONY: release
-release: setup ## prepare the files for VERSION=1.2.0, the first time with URL=<repository>; see RELEASING.md
+release: setup ## prepare the files for VERSION=1.2.0, the first time with URL=<repository>; see tools/RELEASING.md
 	@$(BIN)/python -m tools.release --version "$$VERSION" --url "$$URL"
 	@$(MAKE) --no-print-directory docs
 
@@ -179,16 +179,16 @@ build/eslint/.ready:
 	@npm install --prefix $(@D) --no-audit --no-fund --silent eslint@10.17.0 @eslint/js@10.0.1 globals@17.16.0
 	@touch $@
 
-$(VENV)/.ready: requirements.lock | $(VENV)/.runtime
+$(VENV)/.ready: tools/requirements.lock | $(VENV)/.runtime
 	@echo "Installing the development tools into $(VENV) (the first time takes a few minutes) ..."
-	@$(BIN)/python $(PIP) install --no-compile --require-hashes --requirement requirements.lock
+	@$(BIN)/python $(PIP) install --no-compile --require-hashes --requirement tools/requirements.lock
 	@touch $@
 
 $(VENV)/.runtime: $(VENV)/.locked pyproject.toml
 	@$(BIN)/python $(PIP) install --no-deps --no-build-isolation --editable .
 	@touch $@
 
-$(VENV)/.locked: requirements-runtime.lock
+$(VENV)/.locked: tools/requirements-runtime.lock
 	@test -n "$(PYTHON)" || { echo "Apiglot needs Python 3.14 or newer, but found $$(python3 --version 2>/dev/null || echo none)." \
 		"Install a newer one, or name it: make setup PYTHON=/path/to/python3" >&2; exit 1; }
 	@$(NEW_ENOUGH) || { echo "$(PYTHON) is not Python 3.14 or newer; name one that is: make setup PYTHON=/path/to/python3" >&2; exit 1; }
@@ -196,7 +196,7 @@ $(VENV)/.locked: requirements-runtime.lock
 		"install its venv module (Debian and Ubuntu: apt-get install python3-venv)" >&2; exit 1; }
 	@$(BIN)/python -c 'import pip, sys; sys.exit(sys.version_info < (3, 14))' 2>/dev/null || "$(PYTHON)" -m venv --clear $(VENV)
 	@echo "Installing Apiglot's dependencies into $(VENV) ..."
-	@$(BIN)/python $(PIP) install --no-compile --require-hashes --requirement requirements-runtime.lock
+	@$(BIN)/python $(PIP) install --no-compile --require-hashes --requirement tools/requirements-runtime.lock
 	@touch $@
 
 LOWEST = $(TOOLS)/bin/uv pip install --quiet --resolution lowest-direct --requirement pyproject.toml --editable .
@@ -210,10 +210,10 @@ build/lowest/.ready: pyproject.toml $(TOOLS)/.ready
 	@$(TOOLS)/bin/uv pip install --quiet --python $(@D)/pip pip==24.1
 	@touch $@
 
-build/next-python/.installed: requirements.lock pyproject.toml $(TOOLS)/.ready
+build/next-python/.installed: tools/requirements.lock pyproject.toml $(TOOLS)/.ready
 	@test -n "$(NEXT_PYTHON)" || { echo "Install Python 3.15, or name it: make test-next-python NEXT_PYTHON=/path/to/python3.15" >&2; exit 1; }
 	@$(TOOLS)/bin/uv venv --quiet --clear --python "$(NEXT_PYTHON)" $(@D)
-	@$(TOOLS)/bin/uv pip install --quiet --python $(@D) --require-hashes --requirement requirements.lock
+	@$(TOOLS)/bin/uv pip install --quiet --python $(@D) --require-hashes --requirement tools/requirements.lock
 	@$(TOOLS)/bin/uv pip install --quiet --python $(@D) --no-deps --no-build-isolation --editable .
 	@touch $@
 

@@ -19,7 +19,7 @@ can write either.
 ## How reliable the checks of meaning are {#reliability}
 
 These checks compare the texts sentence by sentence. They work from patterns, so they miss some mistakes, report
-some correct translations, and cannot judge a choice of words. `MEASUREMENTS.md` in Apiglot's repository has their
+some correct translations, and cannot judge a choice of words. `tools/MEASUREMENTS.md` in Apiglot's repository has their
 detection rates.
 
 ## Dismiss a finding {#dismiss}

@@ -36,7 +36,7 @@ jobs:
         id: upgrade
         run: |
           make lock ARGS=--upgrade
-          git diff --unified=0 requirements.lock | grep -E '^[-+][a-z]' || true
+          git diff --unified=0 tools/requirements.lock | grep -E '^[-+][a-z]' || true
       - run: make site ARGS=--strict
       - run: make test
         if: ${{ !cancelled() && steps.upgrade.outcome == 'success' }}

@@ -1,4 +1,4 @@
-# Publishes the package and the manual from a tag. RELEASING.md has the steps before and after it.
+# Publishes the package and the manual from a tag. tools/RELEASING.md has the steps before and after it.
 name: release
 on:
   push:

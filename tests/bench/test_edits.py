@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from bench.edits import find_edits
-from bench.measure import BenchError
 from tests.site.projects import write_files
+from tools.bench.edits import find_edits
+from tools.bench.measure import BenchError
 
 ONE = 'msgid "A text that one page shows."\nmsgstr ""\n'
 BOTH = 'msgid "A text that two pages show."\nmsgstr ""\n'

@@ -6,11 +6,11 @@ from importlib.metadata import version
 
 import pytest
 
-from bench.measure import BenchError, Run, run
-from bench.project import PREVIOUS_VERSION
-from bench.report import Figure, compare, compare_scaled, format_report, update_guide
-from bench.sizes import measure_sizes
 from tests.site.projects import write_files
+from tools.bench.measure import BenchError, Run, run
+from tools.bench.project import PREVIOUS_VERSION
+from tools.bench.report import Figure, compare, compare_scaled, format_report, update_guide
+from tools.bench.sizes import measure_sizes
 
 
 def test_ratio_is_the_median_of_the_ratios_within_rounds():
@@ -80,7 +80,7 @@ def test_a_command_that_should_block_must_not_pass(tmp_path):
     ("arguments", "message"), [(["none"], "no folder none"), ([".", "clod"], "unknown row 'clod'")]
 )
 def test_wrong_argument_is_a_usage_error(root, arguments, message):
-    command = [sys.executable, "-m", "bench", "--data", *arguments]
+    command = [sys.executable, "-m", "tools.bench", "--data", *arguments]
     done = subprocess.run(command, cwd=root, capture_output=True, text=True, check=False)
 
     assert 2 == done.returncode

@@ -175,7 +175,7 @@ def list_figures(row: str) -> set[tuple[float, str]]:
 
 @pytest.mark.maintainer
 def test_each_row_of_figures_repeats_one_row_of_the_measurements():
-    measurements = (ROOT / "MEASUREMENTS.md").read_text(encoding="utf-8")
+    measurements = (ROOT / "tools/MEASUREMENTS.md").read_text(encoding="utf-8")
     measured = [line for line in measurements.splitlines() if line.startswith("|")]
     quoted = [line for line in README.splitlines() if line.startswith("|") and list_figures(line)]
 

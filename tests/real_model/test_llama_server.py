@@ -104,5 +104,5 @@ def test_external_secrets_takes_at_most_nine_input_tokens_a_word(data, tmp_path,
         prompt = call(f"{llama}/apply-template", {"messages": chat})["prompt"]
         tokens += len(call(f"{llama}/tokenize", {"content": prompt})["tokens"])
     counts = f"{len(server.requests)} requests ({len(server.batches)} batches), {words} words, {tokens} input tokens"
-    print(counts)  # noqa: T201 - the figures of MEASUREMENTS.md
+    print(counts)  # noqa: T201 - the figures of tools/MEASUREMENTS.md
     assert tokens <= 9 * words

@@ -54,7 +54,7 @@ def read_marked_requirements(name):
 
 
 @pytest.mark.parametrize("pip", [pytest.param("oldest", marks=pytest.mark.lowest), "installed"])
-@pytest.mark.parametrize("file", ["pyproject.toml", "requirements.lock", "requirements-runtime.lock"])
+@pytest.mark.parametrize("file", ["pyproject.toml", "tools/requirements.lock", "tools/requirements-runtime.lock"])
 def test_each_system_gets_the_libraries_that_have_a_wheel(pip, file):
     if pip == "installed":
         pytest.importorskip("pip")  # An environment that uv made has none.

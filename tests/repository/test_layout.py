@@ -15,7 +15,7 @@ def find_forbidden_imports(source):
 
 
 def test_nothing_imports_from_a_test_module_or_a_conftest(root):
-    paths = [path for folder in ("tests", "tools", "bench") for path in (root / folder).rglob("*.py")]
+    paths = [path for folder in ("tests", "tools") for path in (root / folder).rglob("*.py")]
     found = {path.relative_to(root).as_posix(): find_forbidden_imports(path.read_text("utf-8")) for path in paths}
 
     assert {} == {name: imports for name, imports in found.items() if imports}, "move the code to a plain module"

@@ -34,8 +34,9 @@ DOCUMENTS = (
     "ARCHITECTURE.md",
     "CONTRIBUTING.md",
     "CHANGELOG.md",
-    "MEASUREMENTS.md",
-    "RELEASING.md",
+    "tools/MEASUREMENTS.md",
+    "tools/RELEASING.md",
+    ".github/SECURITY.md",
     "tests/README.md",
     "tools/README.md",
 )
@@ -205,7 +206,7 @@ def test_no_modules_import_each_other_in_a_circle():
 def test_the_lock_holds_each_dependency_with_hashes():
     settings = project()
     wanted = {normalised(each) for each in settings["project"]["dependencies"] + settings["dependency-groups"]["dev"]}
-    lines = text("requirements.lock").splitlines()
+    lines = text("tools/requirements.lock").splitlines()
     pinned = {normalised(line) for line in lines if re.match(r"[\w.-]+==", line)}
     hashed = {
         normalised(line)
@@ -219,7 +220,7 @@ def test_the_lock_holds_each_dependency_with_hashes():
 
 
 def test_the_lock_names_no_index():
-    assert [] == re.findall(r"https?:|file:|--(?:extra-)?index|--find-links| @ ", text("requirements.lock"))
+    assert [] == re.findall(r"https?:|file:|--(?:extra-)?index|--find-links| @ ", text("tools/requirements.lock"))
 
 
 def test_make_names_no_index():

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from bench.measure import iter_process_tree
+from tools.bench.measure import iter_process_tree
 
 _PARTS = {name: name for name in ("exhaustive", "maintainer", "browser", "server", "data")} | {"extended": "slow"}
 """A test is in the part of the first of these markers that it has, as in `.ci/run --list`."""

@@ -1,1 +1,1 @@
-"""Prepare a release: `make release`. RELEASING.md has the steps around it."""
+"""Prepare a release: `make release`. tools/RELEASING.md has the steps around it."""

@@ -94,7 +94,7 @@ def main(arguments: Sequence[str] | None = None, root: Path = ROOT) -> int:
     if options.check and plan:
         print(f"Not prepared: run `make release URL={release.url} VERSION={release.version}`.", file=sys.stderr)
         return 1
-    print(f"The files are ready for {release.tag} of {release.url}. RELEASING.md has the next steps.")
+    print(f"The files are ready for {release.tag} of {release.url}. tools/RELEASING.md has the next steps.")
     return 0
 
 

@@ -11,7 +11,7 @@ from threading import Thread
 from playwright.sync_api import TimeoutError as BrowserTimeout
 from playwright.sync_api import sync_playwright
 
-from bench.measure import BenchError
+from tools.bench.measure import BenchError
 
 _PROGRAMS = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome-stable", "google-chrome")
 _ARGUMENTS = ("--disable-gpu", "--disable-background-networking", "--disable-component-update")

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from bench import scaled
-from bench.project import Workspace
-from bench.report import Figure, compare
+from tools.bench import scaled
+from tools.bench.project import Workspace
+from tools.bench.report import Figure, compare
 
 _TAGS = 300
 _TYPES = 200

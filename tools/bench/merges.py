@@ -1,6 +1,6 @@
 """Count the pairs of unrelated branches that git merges without a conflict, as a forge's merge button does.
 
-    python -m bench.merges site|museum [--apiglot COMMAND]
+    python -m tools.bench.merges site|museum [--apiglot COMMAND]
 
 Each branch makes one edit. An author runs `apiglot sync`; a translator only saves the PO file with `msgcat`, and so did
 the reviewer whose commit the branches start from. `git merge-tree` then merges every pair.
@@ -22,7 +22,7 @@ from typing import NamedTuple
 
 import polib
 
-ROOT = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[2]
 DATA = Path(os.environ.get("APIGLOT_DATA", ROOT / "build/data"))
 _SITE = ("model", "locales", "docs", "templates", "apiglot.yml", "mkdocs.yml", ".gitignore")
 _REVIEWED = {"site": "locales/uk/LC_MESSAGES/storage.po", "museum": "locales/de/LC_MESSAGES/common.po"}

@@ -4,10 +4,10 @@ from collections.abc import Iterator
 
 from apiglot.listing.translated_pages import compute_checksum, format_checksum_line
 
-from bench import scaled
-from bench.measure import BenchError, run
-from bench.project import LOCALES, PREVIOUS_VERSION, BenchProject, Workspace, copy_repository
-from bench.report import Figure, compare, compare_scaled
+from tools.bench import scaled
+from tools.bench.measure import BenchError, run
+from tools.bench.project import LOCALES, PREVIOUS_VERSION, BenchProject, Workspace, copy_repository
+from tools.bench.report import Figure, compare, compare_scaled
 
 _SETTING = "page_fallback: true"
 _GUIDES = 100

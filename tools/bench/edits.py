@@ -7,7 +7,7 @@ from pathlib import Path
 
 import msgspec
 
-from bench.measure import BenchError
+from tools.bench.measure import BenchError
 
 LOCALE = "uk"
 _MESSAGE = re.compile(r'^msgid "([^"\\\n]{20,})"\nmsgstr ""\n(?!")', re.MULTILINE)

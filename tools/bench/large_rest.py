@@ -9,12 +9,12 @@ from statistics import median
 import lxml.html
 import yaml
 
-from bench.browser import time_opening
-from bench.measure import BenchError
-from bench.project import PREVIOUS_VERSION, Workspace
-from bench.report import Figure, compare
-from bench.scaled import write_settings_api
-from bench.sizes import measure_sizes
+from tools.bench.browser import time_opening
+from tools.bench.measure import BenchError
+from tools.bench.project import PREVIOUS_VERSION, Workspace
+from tools.bench.report import Figure, compare
+from tools.bench.scaled import write_settings_api
+from tools.bench.sizes import measure_sizes
 
 _MIB = 1 << 20
 _TAG_SIZE = 36

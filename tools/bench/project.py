@@ -8,9 +8,9 @@ from functools import cached_property
 from pathlib import Path
 from tempfile import mkdtemp
 
-from bench.measure import BenchError, Run, count_instructions, measure_peak_memory, run
+from tools.bench.measure import BenchError, Run, count_instructions, measure_peak_memory, run
 
-REPOSITORY = Path(__file__).parent.parent
+REPOSITORY = Path(__file__).parents[2]
 PREVIOUS = "0b9294953"
 """The commit of the release that the benchmark compares with."""
 PREVIOUS_VERSION = "0.23.0"

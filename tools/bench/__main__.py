@@ -5,12 +5,12 @@ import sys
 import tempfile
 from pathlib import Path
 
-from bench.measure import BenchError
-from bench.project import REPOSITORY, Workspace
-from bench.report import Figure, format_report, update_guide
-from bench.rows import ROWS
+from tools.bench.measure import BenchError
+from tools.bench.project import REPOSITORY, Workspace
+from tools.bench.report import Figure, format_report, update_guide
+from tools.bench.rows import ROWS
 
-_GUIDE = REPOSITORY / "MEASUREMENTS.md"
+_GUIDE = REPOSITORY / "tools/MEASUREMENTS.md"
 
 
 def main() -> int:
@@ -38,7 +38,7 @@ def main() -> int:
 
 
 def _parse_arguments() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(prog="python -m bench", description=__doc__)
+    parser = argparse.ArgumentParser(prog="python -m tools.bench", description=__doc__)
     parser.add_argument("rows", nargs="*", metavar="ROW", help=f"any of {', '.join(ROWS)} (default: all)")
     parser.add_argument("--data", type=Path, required=True, help="the folder with the real documents")
     parser.add_argument("--rounds", type=int, default=3, help="runs of each side; the median ratio counts")

@@ -5,15 +5,15 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
-from bench import scaled
-from bench.edits import find_edits
-from bench.large_rest import measure_github, measure_opening, measure_tag_opening
-from bench.measure import BenchError, run
-from bench.own_pages import measure_fallback, measure_guides_behind, measure_own_pages
-from bench.project import LOCALES, PREVIOUS_VERSION, REPOSITORY, BenchProject, Workspace, copy_repository
-from bench.report import Figure, compare, compare_scaled
-from bench.sizes import measure_sizes
-from bench.tags import measure_tag_search
+from tools.bench import scaled
+from tools.bench.edits import find_edits
+from tools.bench.large_rest import measure_github, measure_opening, measure_tag_opening
+from tools.bench.measure import BenchError, run
+from tools.bench.own_pages import measure_fallback, measure_guides_behind, measure_own_pages
+from tools.bench.project import LOCALES, PREVIOUS_VERSION, REPOSITORY, BenchProject, Workspace, copy_repository
+from tools.bench.report import Figure, compare, compare_scaled
+from tools.bench.sizes import measure_sizes
+from tools.bench.tags import measure_tag_search
 
 _MIB = 1 << 20
 _MODEL_FILE = "model/storage/volume-attachment-v1.yaml"
@@ -211,7 +211,7 @@ def _sync_and_check(project: BenchProject) -> None:
 def _reword(file: Path, sentence: str, reworded: str) -> None:
     text = file.read_text("utf-8")
     if sentence not in text:
-        raise BenchError(f"{file.name} no longer has {sentence!r}; choose another sentence in bench/rows.py")
+        raise BenchError(f"{file.name} no longer has {sentence!r}; choose another sentence in tools/bench/rows.py")
     file.write_text(text.replace(sentence, reworded), "utf-8")
 
 

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from importlib.metadata import version
 from statistics import median
 
-from bench.measure import Run
-from bench.project import PREVIOUS_VERSION
+from tools.bench.measure import Run
+from tools.bench.project import PREVIOUS_VERSION
 
 _RELEASE = version("apiglot")
 

@@ -1,1 +1,0 @@
-"""The benchmark (`make bench`). See MEASUREMENTS.md."""
