@@ -23,7 +23,17 @@ from tests.compat.project_0_20 import FRAME_NAME, LOOM_OVERLAY
 from tests.compat.project_0_21 import CASK_SIZE, STACK_SIZE
 from tests.compat.project_0_22 import HELD_BACK_DOOR, KOREAN_TIME, OVEN_WORDINGS, harvest_oven
 from tests.compat.project_0_23 import FLOUR, LONG_ANSWER, OUTDATED_SUMMARY
-from tests.compat.upgrading import assert_urls_are_kept, commit, follow_redirect, read_article, read_text, run
+from tests.compat.project_0_24 import MILK, OUTDATED_WEIGHT, RESTORED_LIMIT, REVERSED_WEIGHT, REVIEWED_FIELD
+from tests.compat.upgrading import (
+    assert_urls_are_kept,
+    commit,
+    follow_redirect,
+    list_reviewed,
+    read_article,
+    read_text,
+    run,
+)
+from tests.support.command_line import run_apiglot
 from tests.support.git_commands import git
 
 pytestmark = pytest.mark.slow
@@ -41,9 +51,10 @@ of_0_20 = pytest.mark.parametrize("release", ["0.20.0"])
 of_0_21 = pytest.mark.parametrize("release", ["0.21.0"])
 of_0_22 = pytest.mark.parametrize("release", ["0.22.0"])
 of_0_23 = pytest.mark.parametrize("release", ["0.23.0"])
+of_0_24 = pytest.mark.parametrize("release", ["0.24.0"])
 
 
-@pytest.fixture(params=[f"0.{minor}.0" for minor in range(11, 24)])
+@pytest.fixture(params=[f"0.{minor}.0" for minor in range(11, 25)])
 def release(request):
     return request.param
 
@@ -259,6 +270,30 @@ def test_the_same_harvest_leaves_its_record_alone(frozen):
     harvest_oven(frozen, partial(run, frozen))
 
     assert before == record.read_bytes()
+
+
+@of_0_24
+def test_a_restored_translation_stays_published_and_an_outdated_one_hidden(built):
+    ukrainian = read_text(built / "site/uk/reference", "*.html")
+
+    assert (RESTORED_LIMIT in ukrainian, OUTDATED_WEIGHT in ukrainian) == (True, False)
+
+
+@of_0_24
+def test_a_recorded_paragraph_is_still_translated(built):
+    assert MILK.partition(".")[0] in read_article(built, "changes")
+
+
+@of_0_24
+def test_a_hand_written_kind_of_kubernetes_keeps_its_translation(built):
+    assert REVIEWED_FIELD in read_article(built, "authentication/token-review-v1")
+
+
+@of_0_24
+def test_the_recorded_edit_can_still_be_accepted(frozen):
+    run_apiglot("update", "--accept", REVERSED_WEIGHT, cwd=frozen)
+
+    assert (REVERSED_WEIGHT, OUTDATED_WEIGHT) in list_reviewed(frozen)
 
 
 def test_no_page_is_rewritten(frozen, built):
