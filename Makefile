@@ -176,7 +176,7 @@ wheel: $(VENV)/.runtime ## build the wheel into dist/
 PIP = -m pip --disable-pip-version-check --quiet
 
 build/eslint/.ready:
-	@npm install --prefix $(@D) --no-audit --no-fund --silent eslint@10.17.0 @eslint/js@10.0.1 globals@17.16.0
+	@npm install --prefix $(@D) --no-audit --no-fund --silent eslint@10.18.0 @eslint/js@10.0.1 globals@17.16.0
 	@touch $@
 
 $(VENV)/.ready: tools/requirements.lock | $(VENV)/.runtime
@@ -218,7 +218,7 @@ build/next-python/.installed: tools/requirements.lock pyproject.toml $(TOOLS)/.r
 	@touch $@
 
 MATERIALX := mkdocs-materialx mkdocs-git-revision-date-localized-plugin mkdocs-literate-nav mkdocs-section-index
-# GitPython 3.3 needs git 2.52, which Debian and Ubuntu lack.
+# GitPython 3.3 needs git 2.42, but Debian 12 has 2.39. MaterialX 10.2.3 needs mkdocs-document-dates 3.9.0, which does not resolve.
 MATERIALX_PINS ?= mkdocs-materialx==10.2.2 mkdocs-git-revision-date-localized-plugin==1.8.2 mkdocs-literate-nav==0.6.3 \
 	mkdocs-section-index==0.3.12 gitpython==3.2.1
 # MaterialX is a fork of Material that installs the same files, so the two cannot share an environment.
@@ -242,7 +242,7 @@ build/python-client/.ready: Makefile $(TOOLS)/.ready
 
 # Leave out borgbackup: Weblate uses it only for backups, and it needs C headers to build.
 build/weblate/.ready: $(TOOLS)/.ready
-	@$(TOOLS)/bin/uv venv --quiet --allow-existing --python 3.12 $(@D)
+	@$(TOOLS)/bin/uv venv --quiet --clear --python "$(PYTHON)" $(@D)
 	@echo 'borgbackup; sys_platform == "never"' > $(@D)/overrides.txt
 	@$(TOOLS)/bin/uv pip install --quiet --python $(@D) --override $(@D)/overrides.txt 'weblate[postgres]'
 	@touch $@
