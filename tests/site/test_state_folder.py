@@ -4,7 +4,7 @@ import shutil
 
 import pytest
 from apiglot import OutputError, Project
-from apiglot.site.cache import read_entry, write_entry
+from apiglot.cache import read_entry, write_entry
 
 from tests.site.projects import contents, write_files
 from tests.support.git_commands import git

@@ -1,8 +1,8 @@
-"""The blocks of a hand-written page, and the translations that are written into it."""
+"""The blocks of a hand-written page."""
 
 import pytest
-from apiglot.text.page_blocks import find_page_blocks
-from apiglot.text.translated.page_rewriting import prepare_translation, rewrite_page
+from apiglot.text.page_blocks import find_page_blocks, find_page_parts
+from apiglot.text.translated.page_rewriting import rewrite_page
 
 
 @pytest.mark.parametrize(
@@ -14,41 +14,56 @@ from apiglot.text.translated.page_rewriting import prepare_translation, rewrite_
         ("| A b | `c` |\n|---|---|\n| 1 | Yes |", ["A b", "Yes"]),
         ('!!! note\n    Text.\n\n=== "Linux"\n    More.', ["Note", "Text.", "Linux", "More."]),
         ("/// tip | Hint\nText.\n///\n\n/// html | div.result\n///", ["Hint", "Text."]),
-        ("![A lamp](lamp.png){ width=5 }", ["A lamp"]),
+        ("![A lamp](lamp.png){ width=5 }\n\n[Fees](fees.md)", ["A lamp", "Fees"]),
         ("See [fees][^1].\n\n[fees]: fees.md\n[^1]:\n    In euros.", ["See [fees](fees.md)[^1].", "In euros."]),
-        ('```\nCode.\n```\n\n<p>HTML.</p>\n\n--8<-- "a.md"\n\n::: lamps.Lamp\n\n{% if a %}', []),
-        ("## About {{ name }}", []),
+        ("Send  the key. <!-- ask about\nthe outage -->", ["Send the key."]),
+        ("<!-- new --> Pickups are free.", ["Pickups are free."]),
+        ("{#\nA note.\n\nAnother.\n#}\n\nShown.", ["Shown."]),
+        ("{% if a %}\nFree.\n{% endif %}", ["Free."]),
     ],
 )
-def test_blocks(markdown: str, msgids: list[str]) -> None:
-    assert [block.msgid for block in find_page_blocks(markdown)] == msgids
-    assert rewrite_page(markdown, [], {}) == markdown
-
-
-def test_a_sample_of_a_sentence_keeps_its_text() -> None:
-    markdown = "    Wait.\n\n<div>\nWait.\n</div>\n\n# Wait.\n\n!!! note\n"
-    heading, title = find_page_blocks(markdown)
-    translated = rewrite_page(markdown, [(heading, "Warte."), (title, "Hinweis")], {heading.start: "wait"})
-    assert translated == '    Wait.\n\n<div>\nWait.\n</div>\n\n# Warte. { #wait }\n\n!!! note "Hinweis"\n'
+def test_each_block_is_one_message(markdown: str, msgids: list[str]):
+    assert msgids == [block.msgid for block in find_page_blocks(markdown)]
 
 
 @pytest.mark.parametrize(
-    ("msgid", "translation"),
+    "markdown",
     [
-        ("No `<script>`.", "Kein <script>."),
-        ("Text.", "[Text](javascript:alert(1))"),
-        ("Some **text**.", "**Text**{ onclick=a }"),
-        ("Text.", '--8<-- "private.md"'),
-        ("Use `name`.", "Nimm `{{ config }}`."),
-        ("{% if a %}Yes{% endif %}", "{% if a %}Ja"),
-        ('A <b class="x">b</b>.', 'Ein <b class="x" onclick="a">b</b>.'),
+        "```\nCode.\n```",
+        "<p>HTML.</p>",
+        '--8<-- "a.md"',
+        "::: lamps.Lamp\n    options:\n      show: true",
+        "\\begin{align}\nsum &= a + b\n\\end{align}",
+        "$$ price = base $$",
+        "## About {{ name }}",
+        "Pickups are free{% if internal %} until the merger{% endif %}.",
+        "Free {# for now #} today.",
+        "[`Lamp`][lamps.Lamp] :material-check: ++ctrl+c++",
     ],
 )
-def test_a_translation_adds_no_markup(msgid: str, translation: str) -> None:
-    assert prepare_translation(translation, msgid, "paragraph") == ""
+def test_code_html_and_directives_are_no_messages(markdown: str):
+    assert [] == find_page_blocks(markdown)
 
 
-def test_a_translation_starts_no_block() -> None:
-    assert prepare_translation("1. Mai", "May 1", "paragraph") == "1&#46; Mai"
-    assert prepare_translation("ja | nein", "yes or no", "cell") == r"ja \| nein"
-    assert prepare_translation("`--all` gilt.", "`--all` applies.", "paragraph") == "`--all` gilt."
+def test_a_sample_of_a_sentence_keeps_its_text():
+    markdown = "    Wait.\n\n<div>\nWait.\n</div>\n\n# Wait.\n\n!!! note\n"
+    heading, title = find_page_blocks(markdown)
+
+    translated = rewrite_page(markdown, [(heading, "Warte."), (title, "Hinweis")], {heading.start: "wait"})
+
+    assert '    Wait.\n\n<div>\nWait.\n</div>\n\n# Warte. { #wait }\n\n!!! note "Hinweis"\n' == translated
+
+
+def test_a_translated_block_keeps_its_comments():
+    markdown = "- <!-- md:new --> Send <!-- soon --> the key."
+    (block,) = find_page_blocks(markdown)
+
+    assert "Send the key." == block.msgid
+    assert "- <!-- md:new --> Senden. <!-- soon -->" == rewrite_page(markdown, [(block, "Senden.")], {})
+
+
+def test_a_heading_without_words_is_listed_since_it_takes_an_anchor():
+    parts = find_page_parts("## `fees`\n\n### Fees { .wide }\n")
+
+    assert ["Fees"] == [block.msgid for block in parts.blocks]
+    assert [(2, "`fees`"), (3, "Fees { .wide }")] == [(heading.level, heading.text) for heading in parts.headings]

@@ -36,6 +36,11 @@ class Finding(Record, frozen=True, kw_only=True):
     is_about_draft: bool = False
     """Whether it concerns a translation that no page shows. Reports do not show this either."""
 
+    @property
+    def withholds(self) -> bool:
+        """Whether no page may show the translation, so that it must not be accepted or published as a draft."""
+        return self.severity == "error" or self.check == "markup-added"
+
 
 def create_finding(check: str, file: str, advice: str = "", **fields: Any) -> Finding:
     """Create a finding. Its advice and severity default to those in the registry."""

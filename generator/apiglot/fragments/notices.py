@@ -92,6 +92,13 @@ class Notices:
         msgid = theme_strings.PAGE_UNTRANSLATED if is_english else theme_strings.PAGE_IN_ORIGINAL
         return escape(self._translate(msgid))
 
+    def describe_written_page(self, coverage: PageCoverage) -> str:
+        """Return the HTML of the notice of a hand-written page that a catalog translates, or "" if it needs none."""
+        sentences = list(self._describe_coverage(coverage, theme_strings.PAGE_MOSTLY_ENGLISH))
+        if coverage.built_in:
+            sentences.append(escape(self._translate(theme_strings.MODEL_WRITTEN)))
+        return " ".join(sentences)
+
     def add_page_notice(self, html: str, notice: str) -> str:
         """Return a hand-written page's content with a notice, which is HTML, below its title."""
         direction = "rtl" if is_right_to_left(self._language) else "ltr"

@@ -5,7 +5,7 @@ translated, as in `translated_from: v1a2b3c4d`. If the original now has another 
 """
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from hashlib import sha256
 from os.path import realpath
 from pathlib import Path
@@ -91,11 +91,16 @@ def list_translated_locales(config: ConfigFile) -> list[str]:
 
 def select_catalog_pages(config: ConfigFile, src_uris: Iterable[str]) -> set[str]:
     """Return the pages that `translations.pages` names. A language that borrows one translates it in a PO file."""
-    if not config.translations.pages:
+    return match_pages(config.translations.pages, src_uris)
+
+
+def match_pages(patterns: Sequence[str], src_uris: Iterable[str]) -> set[str]:
+    """Return the pages that some patterns select, which are like those of `exclude_docs`."""
+    if not patterns:
         return set()
     from pathspec import GitIgnoreSpec  # noqa: PLC0415 - slow to load
 
-    return set(GitIgnoreSpec.from_lines(config.translations.pages).match_files(filter(is_page, src_uris)))
+    return set(GitIgnoreSpec.from_lines(patterns).match_files(filter(is_page, src_uris)))
 
 
 def list_written_pages(folder: Folder) -> dict[str, bytes]:

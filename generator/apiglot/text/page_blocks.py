@@ -4,36 +4,40 @@ In `- [ ] Retry **once**.`, the block is `Retry **once**.` The bullet and the bo
 
 Python-Markdown decides what is a paragraph, but records no positions. Its block parser leaves the Markdown of each
 block as it was written, so each is then searched for in the page. Code and HTML are blanked out first, so that a
-sentence is never found in a sample of itself.
+sentence is never found in a sample of itself. page_msgids.py turns the text of a block into its msgid.
 """
 
 import re
 from collections.abc import Iterator
 from functools import cache
 from html import unescape
-from typing import Literal
+from typing import Literal, NamedTuple
 from xml.etree.ElementTree import Element
 
 from markdown import Markdown
 from markdown.util import HTML_PLACEHOLDER_RE
 
 from apiglot.record import Record
+from apiglot.text.page_msgids import create_msgid, list_comments
 
-BlockKind = Literal["paragraph", "heading", "list item", "cell", "term", "title", "label"]
-"""A title is that of an admonition or tab. A label is the text of an image or link that is alone in its block."""
+BlockKind = Literal["paragraph", "heading", "list item", "cell", "term", "title", "tab", "link", "image"]
+"""A title is that of an admonition. A link or an image is alone in its block, and only its text is translated."""
 
-_KINDS: dict[str, BlockKind] = {"p": "paragraph", "dd": "paragraph", "li": "list item", "dt": "term"}
-_KINDS |= dict.fromkeys(("td", "th"), "cell") | {f"h{level}": "heading" for level in range(1, 7)}
+_HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
+_KINDS: dict[str, BlockKind] = {"li": "list item", "dt": "term", "td": "cell", "th": "cell"}
+"""By tag. Text in any other element is a heading or a paragraph."""
 _EXTENSIONS = ("abbr", "admonition", "def_list", "md_in_html", "tables", "pymdownx.details", "pymdownx.tabbed")
 
 _NOT_PROSE = re.compile(
     r"^(?P<indent>[ \t>]*)(?P<fence>`{3,}(?=[^`\n]*$)|~{3,})(?s:.*?)^(?P=indent)(?P=fence)[ \t]*$"  # A code fence.
     r"|^[ \t>]*-+8<-+[ \t]*$(?s:.*?)^[ \t>]*-+8<-+[ \t]*$"  # A block of snippets' names.
     r"|^[ \t>]*;*-+8<-+ .*"  # `--8<-- "fees.md"`
-    r"|^[ \t]*\{(?P<sign>[%*!#])(?<!\{\#)(?s:(?:(?!(?P=sign)\}).)*)(?P=sign)\}[ \t]*$"  # `{% if beta %}`, `{! a.md !}`
-    r"|^[ \t]*\{#\s(?s:(?:(?!#\}).)*)#\}[ \t]*$"  # A comment of mkdocs-macros.
+    r"|^[ \t]*\{(?P<sign>[%*!])(?s:(?:(?!(?P=sign)\}).)*)(?P=sign)\}[ \t]*$"  # `{% if beta %}`, `{! a.md !}`
+    r"|\{#\s(?s:(?:(?!#\}).)*\n(?:(?!#\}).)*)#\}|^[ \t]*\{#\s(?:(?!#\}).)*#\}[ \t]*$"  # A comment of mkdocs-macros.
     r"|^[ \t]*:::[ \t].*(?:\n[ \t]+\S.*)*"  # A plugin's directive, with its options.
     r"|^[ \t]*(?:\$\$|\\\[)[ \t]*$(?s:.*?)^[ \t]*(?:\$\$|\\\])[ \t]*$"  # A formula.
+    r"|^[ \t]*\$\$.+\$\$[ \t]*$"  # `$$ a + b $$`
+    r"|^[ \t]*\\begin\{(?P<environment>[a-z]+\*?)\}(?s:.*?)\\end\{(?P=environment)\}[ \t]*$"  # `\begin{align}`
     r"|^[ \t]*\[(?:TOC|TAGS)\][ \t]*$",
     re.MULTILINE,
 )
@@ -41,48 +45,51 @@ _SLASHES = re.compile(
     r"^(?P<indent>[ \t]*)/{3,}.*(?:\n(?P=indent) {4}[\w-]+:.*(?:\n(?P=indent) {5,}\S.*)*)*", re.MULTILINE
 )
 """`/// note | Fees` of pymdownx.blocks with its options, or the `///` that ends the block."""
-_TITLES = re.compile(
-    r"^[ \t>]*(?:[-*+] +|\d+\. +|: +)?(?:!!!|\?\?\?\+?|===[+!]*)"
+_FOOTNOTE = re.compile(r"^ {0,3}\[\^[^\]]*\]:\s*", re.MULTILINE)
+"""The `[^1]: ` that starts a footnote."""
+
+_TITLE = re.compile(
+    r"^[ \t>]*(?:[-*+] +|\d+\. +|: +)?(?:!!!|\?\?\?\+?|(?P<tab>===)[+!]*)"
     r' *(?P<type>[\w-]+)?(?: +[\w-]+)*(?: *"(?P<quoted>.*)")?(?= *$)'
     r"|^[ \t]*/{3,} *(?P<name>[\w-]+)(?: *\| *(?P<bare>.*\S))?(?= *$)",
     re.MULTILINE,
 )
 """`!!! tip "Fees"`, `=== "Linux"`, `/// note | Fees`, or one of these without a title."""
-_TITLED_BLOCKS = re.compile(
-    r"abstract|attention|bug|caution|danger|error|example|failure|hint|important|info|note|question|quote|success|tip|warning"
-)
+_TITLED_BLOCKS = frozenset({
+    "abstract", "attention", "bug", "caution", "danger", "error", "example", "failure", "hint", "important", "info",
+    "note", "question", "quote", "success", "tip", "warning",
+})  # fmt: skip
 """The types of pymdownx.blocks that show their name as a title."""
-_UNTITLED_BLOCKS = re.compile(r"html|.*caption")
-"""Those whose argument is no title, as in `/// html | div.result`."""
-_FOOTNOTE = re.compile(r"^ {0,3}\[\^[^\]]*\]:\s*", re.MULTILINE)
+_UNTITLED_BLOCK = re.compile(r"html|.*caption")
+"""A type whose argument is no title, as in `/// html | div.result`."""
 
-_LINE_END = re.compile(rf" {{2,}}\n|(?:\A|\n)[ \t]*{HTML_PLACEHOLDER_RE.pattern.replace('(', '(?:')}[ \t]*(?=\n|\Z)")
-"""A hard line break, or the place of an HTML block. Either ends a block's message."""
+_BLOCK_END = re.compile(rf" {{2,}}\n|{HTML_PLACEHOLDER_RE.pattern}")
+"""A hard line break, or the placeholder of an HTML block, whose number is the only group. Either ends a message."""
+_BEFORE = re.compile(r"(?:\A(?:[ \t>#]|[-*+:] |\d+\. |\[\^[^\]]*\]:)*|\A(?![ \t]*///).*(?:\||<\w+[^<>]*>)[ \t]*)\Z")
+"""What can precede a block on its line: the marks of its containers, a cell's border, or `<p markdown>`."""
+_AFTER = re.compile(r"[ \t#]*(?:$|\||</)", re.MULTILINE)
+"""What can follow it: the closing `##` of a heading, a cell's border, or `</p>`."""
+_WORD = re.compile(r"[^ \t\n]+")
+_PROSE_GAP = re.compile(r"[ \t]*\n[ \t>]*|[ \t]+")
+"""What separates two words of a block. A new line can be indented or quoted."""
+_CODE_GAP = re.compile(r"[\s>]+")
+"""The same in code and HTML, which can have empty lines."""
+
 _ATTRIBUTES = r"\{[^{}%\n][^{}\n]*\}"
 _PARTS = re.compile(rf"(?:\[[ xX]\] +)?(?P<text>.*?)(?:\s+(?P<attributes>{_ATTRIBUTES}))?", re.DOTALL)
 """`[x] Done { #done }`"""
 _ALONE = re.compile(
-    rf"(?:\[(?=!))?!?\[(?P<text>[^\[\]]+)\](?:\([^()]*\)|\[[^\[\]]+\])(?:{_ATTRIBUTES})?(?:\]\([^()]*\))?"
+    rf"(?:\[(?=!))?(?P<image>!?)\[(?P<text>[^\[\]]+)\](?:\([^()]*\)|\[[^\[\]^][^\[\]]*\])"
+    rf"(?:{_ATTRIBUTES})?(?:\]\([^()]*\))?"
 )
 """`![A lamp](lamp.png){ width=50 }`, `[Fees](fees.md)`, or such an image inside a link."""
-_CODE = r"(?P<code>(?<![`\\])(?P<ticks>`+)(?!`).+?(?<!`)(?P=ticks)(?!`))"
-_COMMENT = re.compile(rf"{_CODE}|<!--.*?-->")
-_SPACES = re.compile(rf"{_CODE}|[ \t]+")
-_REFERENCE = re.compile(
-    rf"{_CODE}|(?<!\\)\[(?P<text>(?:[^\[\]`]|`[^`]*`|\[[^\[\]]*\])+)\]"
-    r"(?: ?\[(?!\^)(?P<id>[^\[\]]*)\]|(?!\(|\[[^^]))"
-)
-"""`[the fees][fees]`, `[fees][]` or `[fees]`. The text can have an image: `[![a map]][a map]`."""
-_NOT_WORDS = re.compile(rf"{_CODE}|\]\([^()]*\)|<[^<>]*>|\{{[^{{}}]*\}}+|:[a-z][\w+-]*:|&#?\w+;|\w+://\S+")
-"""Code, a link's target, a tag, a macro or attribute list, an icon, an entity or a URL."""
-_SCRIPT = re.compile(rf"{_CODE}|<(?P<script>script|style)\b", re.IGNORECASE)
 
 
 class PageBlock(Record, frozen=True, kw_only=True):
     """A text of a page. A translation replaces the characters from `start` to `end`."""
 
     msgid: str
-    """Its Markdown on one line. Links have their URL in it, since a translated `[fees]` would find no definition."""
+    """Its Markdown on one line."""
     kind: BlockKind
     start: int
     end: int
@@ -90,6 +97,8 @@ class PageBlock(Record, frozen=True, kw_only=True):
     """What to write there. A title that the page leaves implicit, as in `!!! note`, needs quotes."""
     attributes: str = ""
     """A heading's attribute list, which is before `end`."""
+    comments: tuple[str, str] = ("", "")
+    """The HTML comments to write before and after a translation. The msgid has none."""
 
     @property
     def is_implicit(self) -> bool:
@@ -97,17 +106,33 @@ class PageBlock(Record, frozen=True, kw_only=True):
         return self.start == self.end
 
 
+class Heading(NamedTuple):
+    """A heading, which may have no words to translate."""
+
+    start: int
+    """As in its `PageBlock`, if it has one."""
+    level: int
+    text: str
+    """Its Markdown, with any attribute list."""
+
+
+class PageParts(NamedTuple):
+    """The blocks that have words, and all headings, each in page order."""
+
+    blocks: list[PageBlock]
+    headings: list[Heading]
+
+
 def find_page_blocks(markdown: str) -> list[PageBlock]:
     """Return the blocks that have words, in page order. `markdown` is as MkDocs has read it."""
+    return find_page_parts(markdown).blocks
+
+
+def find_page_parts(markdown: str) -> PageParts:
+    """Return the blocks with the headings, all of which decide the anchor of a repeated heading."""
     finder = _BlockFinder(markdown)
-    return sorted(finder.find_all(), key=lambda block: block.start)
-
-
-def has_prose(text: str) -> bool:
-    """Return whether inline Markdown has a letter that readers see as text, and no script."""
-    if any(match["script"] for match in _SCRIPT.finditer(text)):
-        return False
-    return any(map(str.isalpha, _NOT_WORDS.sub("", text)))
+    blocks = sorted(finder.find_blocks(), key=lambda block: block.start)
+    return PageParts(blocks, finder.headings)
 
 
 @cache
@@ -115,8 +140,13 @@ def _create_parser() -> Markdown:
     return Markdown(extensions=_EXTENSIONS, extension_configs={"pymdownx.tabbed": {"alternate_style": True}})
 
 
-def _blank(match: re.Match[str]) -> str:
-    return re.sub(r".", " ", match[0])
+def _blank(text: str) -> str:
+    """Return spaces in place of a text, so that every later position stays the same."""
+    return "\n".join(" " * len(line) for line in text.split("\n"))
+
+
+def _blank_match(match: re.Match[str]) -> str:
+    return _blank(match[0])
 
 
 class _BlockFinder:
@@ -124,124 +154,128 @@ class _BlockFinder:
 
     def __init__(self, markdown: str) -> None:
         self._parser = _create_parser().reset()
-        self._page = _NOT_PROSE.sub(_blank, markdown)
+        self._markdown = markdown
+        self._page = _NOT_PROSE.sub(_blank_match, markdown)
         """The page, in which spaces replace whatever is known not to be prose."""
         self._position = 0
+        """The end of the last block that was found."""
+        self.headings: list[Heading] = []
 
-    def find_all(self) -> Iterator[PageBlock]:
+    def find_blocks(self) -> Iterator[PageBlock]:
+        text = _SLASHES.sub(_blank_match, self._page)
         # The extension would move footnotes to the end. They are written like list items, so they are read as such.
-        lines = _FOOTNOTE.sub("\n* ", _SLASHES.sub(_blank, self._page)).split("\n")
+        lines = _FOOTNOTE.sub("\n* ", text).split("\n")
         for preprocessor in self._parser.preprocessors:
             lines = preprocessor.run(lines)
         yield from self._walk(self._parser.parser.parseDocument(lines).getroot())
         # Only now are indented code and HTML blank, which can have samples of admonitions.
-        yield from self._find_titles()
+        for match in _TITLE.finditer(self._page):
+            if title := self._create_title(match):
+                yield title
 
     def _walk(self, element: Element) -> Iterator[PageBlock]:
         if element.tag == "code":
             self._skip(unescape(element.text or ""))
             return
-        if element.tag in {"summary", "label"} or element.get("class") == "admonition-title":
-            return
-        kind = _KINDS.get(element.tag, "paragraph")
-        yield from self._read(element.text or "", kind)
+        is_title = element.tag in {"summary", "label"} or element.get("class") == "admonition-title"
+        if is_title:
+            return  # It does not stand alone on its line, so `_TITLE` finds it.
+        yield from self._read(element.text or "", element.tag)
         for child in element:
             yield from self._walk(child)
-            yield from self._read(child.tail or "", kind)
+            yield from self._read(child.tail or "", element.tag)
 
-    def _read(self, text: str, kind: BlockKind) -> Iterator[PageBlock]:
-        for index in HTML_PLACEHOLDER_RE.findall(text):
-            self._skip(str(self._parser.htmlStash.rawHtmlBlocks[int(index)]))
-        for written in _LINE_END.split(text):
-            if match := self._search(written):
-                self._position = match.end()
-                if block := self._create_block(written.strip(), kind, match):
+    def _read(self, content: str, tag: str) -> Iterator[PageBlock]:
+        """Yield the blocks of the text in an element, and blank out the HTML between them."""
+        parts = _BLOCK_END.split(content)
+        for text, html_number in zip(parts[::2], [*parts[1::2], None], strict=True):
+            if span := self._search(text, _PROSE_GAP):
+                start, self._position = span
+                if block := self._create_block(text.strip(), tag, start, self._position):
                     yield block
+            if html_number:
+                self._skip(str(self._parser.htmlStash.rawHtmlBlocks[int(html_number)]))
 
     def _skip(self, text: str) -> None:
-        if match := self._search(text, gap=r"[\s>]+"):
-            self._page = self._page[: match.start()] + _blank(match) + self._page[match.end() :]
+        """Blank out the next occurrence of code or HTML."""
+        # Prose can follow HTML on the same line, as in `<!-- new --> Pickups are free.`
+        if span := self._search(text, _CODE_GAP, ends_line=False):
+            start, end = span
+            self._page = self._page[:start] + _blank(self._page[start:end]) + self._page[end:]
 
-    def _search(self, text: str, gap: str = r"(?:[ \t]*\n[ \t>]*|[ \t]+)") -> re.Match[str] | None:
-        """Find the next place where a text is a whole block, however it is indented or quoted."""
-        words = re.findall(r"[^ \t\n]+", text)
+    def _search(self, text: str, gap: re.Pattern[str], *, ends_line: bool = True) -> tuple[int, int] | None:
+        """Return the next span at which a text is a whole block, however it is indented or quoted."""
+        words = _WORD.findall(text)
         if not words:
             return None
-        start = self._position
-        while (start := self._page.find(words[0], start)) >= 0:
+        start = self._page.find(words[0], self._position)
+        while start >= 0:
             end = _match_words(self._page, start, words, gap)
-            line_start = self._page.rfind("\n", 0, start) + 1
-            if end and _BEFORE.search(self._page[line_start:start]) and _AFTER.match(self._page, end):
-                return _ANYTHING.match(self._page, start, end)
-            start += 1
+            if end and (not ends_line or _AFTER.match(self._page, end)):
+                line_start = self._page.rfind("\n", 0, start) + 1
+                if _BEFORE.search(self._page[line_start:start]):
+                    return start, end
+            start = self._page.find(words[0], start + 1)
         return None
 
-    def _create_block(self, written: str, kind: BlockKind, match: re.Match[str]) -> PageBlock | None:
-        parts = _PARTS.fullmatch(written)
-        placed = _PARTS.fullmatch(self._page, match.start(), match.end())
+    def _create_block(self, written: str, tag: str, start: int, end: int) -> PageBlock | None:
+        """Return the block of a text that the page has from `start` to `end`, unless it has nothing to translate."""
+        # The parser's text lacks the indentation and the marks of a quotation, so only the page has the positions.
+        parts, placed = _PARTS.fullmatch(written), _PARTS.fullmatch(self._page, start, end)
         if parts is None or placed is None:
             return None
-        text, (start, end) = parts["text"], placed.span("text")
-        attributes = ""
-        if kind == "heading":
-            attributes, end = parts["attributes"] or "", match.end()
-            if "{{" in text and "#" not in attributes:
+        if tag in _HEADINGS:
+            self.headings.append(Heading(placed.start("text"), _HEADINGS.index(tag) + 1, written))
+            attributes = parts["attributes"] or ""
+            if "{{" in parts["text"] and "#" not in attributes:
                 return None  # Its anchor depends on the macro's value, so a translation would break links.
-        elif (label := _ALONE.fullmatch(text)) and (placed_label := _ALONE.fullmatch(self._page, start, end)):
-            kind, text, (start, end) = "label", label["text"], placed_label.span("text")
-        msgid = self._create_msgid(text)
-        return PageBlock(msgid=msgid, kind=kind, start=start, end=end, attributes=attributes) if msgid else None
+            return self._place(parts["text"], "heading", (placed.start("text"), end), attributes)
 
-    def _find_titles(self) -> Iterator[PageBlock]:
-        for match in _TITLES.finditer(self._page):
-            name = match["name"] or ""
-            if _UNTITLED_BLOCKS.fullmatch(name):
-                continue
-            group = "bare" if match["bare"] else "quoted"
-            if match[group] is not None:
-                if msgid := self._create_msgid(match[group]):
-                    yield PageBlock(msgid=msgid, kind="title", start=match.start(group), end=match.end(group))
-            elif match["type"] or _TITLED_BLOCKS.fullmatch(name):
-                template = ' "{}"' if match["type"] else " | {}"
-                msgid = (match["type"] or name).capitalize()
-                yield PageBlock(msgid=msgid, kind="title", start=match.end(), end=match.end(), template=template)
+        alone, placed_alone = _ALONE.fullmatch(parts["text"]), _ALONE.fullmatch(self._page, *placed.span("text"))
+        if alone and placed_alone:
+            return self._place(alone["text"], "image" if alone["image"] else "link", placed_alone.span("text"))
+        return self._place(parts["text"], _KINDS.get(tag, "paragraph"), placed.span("text"))
 
-    def _create_msgid(self, text: str) -> str:
-        """Return a block on one line, or "" if it has nothing to translate."""
-        line = re.sub(r"[ \t]*\n[ \t]*", " ", text)
-        line = _COMMENT.sub(lambda match: match["code"] or "", line)
-        if "{%" in line or "{# " in line:
-            return ""  # A translation could move text out of a condition or comment.
-        line = _SPACES.sub(lambda match: match["code"] or " ", line).strip(" ")
-        line = _REFERENCE.sub(self._inline_link, line)
-        return line if has_prose(line) else ""
+    def _place(self, text: str, kind: BlockKind, span: tuple[int, int], attributes: str = "") -> PageBlock | None:
+        start, end = span
+        if self._page[start:end] != self._markdown[start:end]:
+            return None  # It has a blanked comment or directive inside, which a translation would remove.
+        msgid = create_msgid(text, self._parser.references)
+        if not msgid:
+            return None
+        comments = list_comments(text)
+        return PageBlock(msgid=msgid, kind=kind, start=start, end=end, attributes=attributes, comments=comments)
 
-    def _inline_link(self, match: re.Match[str]) -> str:
-        name = (match["id"] or match["text"] or "").lower()
-        if name not in self._parser.references:
-            return match[0]
-        text = _REFERENCE.sub(self._inline_link, match["text"])
-        url, title = self._parser.references[name]
-        target = f"<{url}>" if re.search(r"[()'\"]", url) else url
-        return f'[{text}]({target} "{title}")' if title else f"[{text}]({target})"
+    def _create_title(self, match: re.Match[str]) -> PageBlock | None:
+        name = match["name"] or ""
+        if _UNTITLED_BLOCK.fullmatch(name):
+            return None
+        kind: BlockKind = "tab" if match["tab"] or name == "tab" else "title"
+        group = "bare" if match["bare"] else "quoted"
+        if match[group] is not None:
+            return self._place(match[group], kind, match.span(group))
+        if match["type"] and not match["tab"]:
+            implied, template = match["type"], ' "{}"'
+        elif name in _TITLED_BLOCKS:
+            implied, template = name, " | {}"
+        else:
+            return None
+        return PageBlock(msgid=implied.capitalize(), kind=kind, start=match.end(), end=match.end(), template=template)
 
 
-_ANYTHING = re.compile(r".*", re.DOTALL)
-_BEFORE = re.compile(r"(?:\A(?:[ \t>#]|[-*+:] |\d+\. |\[\^[^\]]*\]:)*|\A(?![ \t]*///).*(?:\||<\w+[^<>]*>)[ \t]*)\Z")
-"""What can precede a block on its line: the marks of its containers, a cell's border, or `<p markdown>`."""
-_AFTER = re.compile(r"[ \t#]*(?:$|\||</)", re.MULTILINE)
-
-
-def _match_words(page: str, position: int, words: list[str], gap: str) -> int:
-    """Return where some words end that start at a position, or 0. Compiling a pattern for each block is slower."""
-    for index, word in enumerate(words):
-        if index:
-            space = re.compile(gap).match(page, position)
-            if space is None:
-                return 0
-            # The mark of a quotation can also start a word, as in `>= 2`.
-            position = page.find(word, position, space.end() + len(word))
-        if position < 0 or not page.startswith(word, position):
+def _match_words(page: str, start: int, words: list[str], gap: re.Pattern[str]) -> int:
+    """Return where some words end, the first of which is at `start`, or 0. A pattern for each block is slower."""
+    line = " ".join(words)
+    if page.startswith(line, start):
+        return start + len(line)
+    position = start + len(words[0])
+    for word in words[1:]:
+        space = gap.match(page, position)
+        if space is None:
+            return 0
+        # The mark of a quotation can also start a word, as in `>= 2`.
+        position = page.find(word, position, space.end() + len(word))
+        if position < 0:
             return 0
         position += len(word)
     return position

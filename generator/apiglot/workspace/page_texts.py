@@ -1,16 +1,17 @@
 """Read the hand-written pages that are translated in PO files, for the commands that update the catalogs."""
 
 import posixpath
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable
+from functools import partial
 from pathlib import Path
 
-from msgspec.structs import replace
-
+from apiglot.cache import CachedResults, digest
 from apiglot.config import ConfigFile
 from apiglot.harvest.record import read_harvested
 from apiglot.i18n.extraction.messages import Message
-from apiglot.i18n.extraction.page_texts import extract_page, join_page_messages
+from apiglot.i18n.extraction.page_texts import PageText, SplitPage, create_page_messages, list_page_texts
 from apiglot.listing.files import Folder, list_locale_files, scan_folder, split_page
+from apiglot.listing.home_page import is_starter
 from apiglot.listing.translated_pages import find_counterpart, select_catalog_pages
 from apiglot.workspace.site_settings import read_site_settings
 
@@ -40,10 +41,18 @@ def read_page_texts(
         for src_uri in select_catalog_pages(config, (*listing.borrowed, *moving)):
             borrowers.setdefault(src_uri, []).append(locale)
 
-    def iter_uses() -> Iterator[Message]:
-        for src_uri in sorted(borrowers):
+    splits = CachedResults(root, "page-texts", list[PageText])
+    pages = []
+    for src_uri in sorted(borrowers):
+        content = source.read(src_uri)
+        # A new language lacks a home page only until this `sync` gives it a starter of its own.
+        if not is_starter(src_uri, content, config.source_locale):
             file = posixpath.normpath(f"{config.paths.docs}/{config.source_locale}/{src_uri}")
-            for message in extract_page(file, src_uri, *split_page(source.read(src_uri))):
-                yield replace(message, locales=tuple(borrowers[src_uri]))
+            texts = splits.recall((src_uri, digest(content)), partial(_split, src_uri, content))
+            pages.append(SplitPage(file, texts, tuple(borrowers[src_uri])))
+    splits.save()
+    return create_page_messages(pages)
 
-    return join_page_messages(iter_uses())
+
+def _split(src_uri: str, content: bytes) -> list[PageText]:
+    return list_page_texts(src_uri, *split_page(content))

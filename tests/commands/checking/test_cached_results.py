@@ -9,7 +9,7 @@ import polib
 import pytest
 import yaml
 from apiglot import Project
-from apiglot.site.cache import read_entry, write_entry
+from apiglot.cache import read_entry, write_entry
 
 from tests.site.projects import contents, write_files
 

@@ -46,7 +46,7 @@ def read_sides(conflict: Conflict, empty: Catalog, interpret: Interpreter) -> Si
     if empty.domain == OWN_PAGES:
         # If one side has renamed a page, the other side's work on it gets the new name too.
         for side in (1, 2):
-            versions = list(map(find_moves(versions[0].by_key, versions[side].by_key).apply, versions))
+            versions = list(map(find_moves(versions[0].entries, versions[side].entries).apply, versions))
     return Sides(*(join_duplicate_entries(version, keep_rivals=False) for version in versions))
 
 

@@ -10,6 +10,7 @@ from pathlib import Path
 
 from msgspec.structs import asdict, replace
 
+from apiglot.cache import read_file
 from apiglot.commands.checking.settings import collect_hideable_names
 from apiglot.commands.importing.planning import ImportRequest, plan_import
 from apiglot.commands.importing.tracking import read_tracked_sources
@@ -22,7 +23,6 @@ from apiglot.model.types import Array, Map, OneOf, Ref, Type
 from apiglot.model.views.withholding import withhold_hidden
 from apiglot.output import format_list
 from apiglot.record import Record
-from apiglot.site.cache import read_file
 from apiglot.sources.schemas.keywords import INTERNAL
 from apiglot.workspace.state import ProjectState
 

@@ -11,11 +11,11 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from apiglot.cache import InputFiles, digest_values, read_entry, read_file, write_entry
 from apiglot.commands.publishing.site_url import describe_site_url
 from apiglot.config import FILE_NAME, ConfigFile
 from apiglot.document.query import Reference, build_reference
 from apiglot.record import Record
-from apiglot.site.cache import InputFiles, digest_values, read_entry, read_file, write_entry
 from apiglot.site.records import CONFIG_FILE, config_path
 
 if TYPE_CHECKING:

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import msgspec
 
+from apiglot.cache import digest, digest_values
 from apiglot.commands.publishing.briefs import add_built_in_types, collect_briefs
 from apiglot.document.localize import Document
 from apiglot.files.ownership import plan_output
@@ -21,7 +22,6 @@ from apiglot.model.api import Api
 from apiglot.model.paths import disambiguate, safe_segment
 from apiglot.model.types import GroupVersionKind
 from apiglot.record import Record
-from apiglot.site.cache import digest, digest_values
 from apiglot.site.records import MkDocsOptions
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState

@@ -27,7 +27,7 @@ from apiglot.i18n.machine.drafting import UnusableReplyError, mark_draft, reques
 from apiglot.i18n.machine.endpoint import Endpoint
 from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.machine.prompt import Prompter
-from apiglot.i18n.po.entries import PoEntry
+from apiglot.i18n.po.entries import PoEntry, is_page_text
 from apiglot.text.sentences import split_sentences
 from apiglot.workspace.decoding import decode_utf8
 from apiglot.workspace.state import ProjectState, find_repository_top
@@ -126,9 +126,14 @@ def _collect_memory(project: ProjectState, locale: str, tasks: Sequence[Task]) -
     """Return the reviewed translations, the inherited descriptions, and the drafts that the run does not replace."""
     languages = project.languages
     replaced = {task.entry.key for task in tasks}
+    blocks = {message.key for message in languages.page_texts}
     entries: list[PoEntry] = []
     for catalog in languages.catalogs.of(locale):
-        entries += [entry for entry in catalog.entries if entry.key not in replaced]
+        for entry in catalog.entries:
+            # The catalogs keep the translations of a page that `exclude_docs` has since withheld.
+            may_be_withheld = is_page_text(entry.key) and entry.key not in blocks
+            if entry.key not in replaced and not may_be_withheld:
+                entries.append(entry)
 
     # The first translation of a text wins, so the most reliable ones are added first.
     memory = TranslationMemory()

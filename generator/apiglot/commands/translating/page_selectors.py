@@ -14,6 +14,8 @@ from apiglot.workspace.state import ProjectState
 
 _ENDING = re.compile(r"(?:/index)?(?:\.md|\.html)?/*\Z")
 """The part in which a page's file and URL differ: `.md`, `/index.html` or a final slash."""
+_README = r"(?<![^/])README\.md\Z"
+"""The other name of a folder's index page."""
 _PARAMETERS = ("parameters", "query-parameters")
 
 
@@ -53,24 +55,38 @@ class PageFinder:
         address = unquote(re.split(r"[?#]", value)[0]).replace("\\", "/")
         if "/" not in address:
             return None
-        path = "/" + _ENDING.sub("", address, count=1)
-        for page in self._project.outline.pages:
-            ending = "/" + _ENDING.sub("", page.src_uri, count=1)
-            if path.endswith(ending):
-                folder = path.removesuffix(ending).rpartition("/")[2]
+        path = "/" + _ENDING.sub("", re.sub(_README, "index.md", address), count=1)
+        # `guides/fees/` also ends like the URL of `fees.md`, so the longest path goes first.
+        written = sorted(self._blocks, key=lambda src_uri: -src_uri.count("/"))
+        for src_uri in (*(page.src_uri for page in self._project.outline.pages), *written):
+            ending = _ENDING.sub("", "/" + re.sub(_README, "index.md", src_uri), count=1)
+            folder = path.removesuffix(ending).rpartition("/")[2]
+            # The URL of the home page is that of its language.
+            if path.endswith(ending) and (ending or folder in self._project.config.locale_codes):
                 locale = folder if folder in self._project.languages.targets else ""
-                return NamedPages(frozenset({page.src_uri}), locale)
+                return NamedPages(frozenset({src_uri}), locale)
         return None
 
     def list_keys(self, pages: NamedPages) -> set[MessageKey]:
         """Return the messages of the descriptions on some pages, including those that other pages share."""
-        keys = set()
+        keys: set[MessageKey] = set()
+        for src_uri in pages.src_uris:
+            keys.update(self._blocks.get(src_uri, ()))
         for (context, text), src_uris in self._usage.items():
             if not src_uris.isdisjoint(pages.src_uris):
                 # Its message can be the text itself, a pattern with placeholders, or an unsegmented description.
                 pattern, _ = match_pattern(text) or (text, {})
                 keys |= {(context, text), (context, pattern), create_unsegmented_key(text, context)}
         return keys
+
+    @cached_property
+    def _blocks(self) -> dict[str, list[MessageKey]]:
+        """The messages of each page in `translations.pages`."""
+        blocks: dict[str, list[MessageKey]] = {}
+        for message in self._project.languages.page_texts:
+            for src_uri in self._project.languages.list_src_uris(message):
+                blocks.setdefault(src_uri, []).append(message.key)
+        return blocks
 
     @cached_property
     def _usage(self) -> dict[MessageKey, frozenset[str]]:

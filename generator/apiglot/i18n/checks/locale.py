@@ -224,6 +224,8 @@ def _check_pair(pair: Pair, context: CheckContext, limits: LengthLimits, recall:
     if is_unsegmented(pair.entry.key):
         yield from _check_unsegmented(pair.entry, context, limits, recall)
         return
+    if is_page_text(pair.entry.key):
+        yield from _check_page_markup(pair.entry)
     if is_page_text(pair.entry.key) or (pair.entry.msgid in context.commonmark and not pair.ui):
         pair = Pair(pair.entry, is_markdown=True)
     if _has_english_source(pair, context):
@@ -231,6 +233,13 @@ def _check_pair(pair: Pair, context: CheckContext, limits: LengthLimits, recall:
     else:
         hits = _run_checks(pair, pair, context, limits, recall)
         yield from (problem for problem in hits if not CHECKS[problem.check].needs_english)
+
+
+def _check_page_markup(entry: PoEntry) -> Iterator[Hit]:
+    from apiglot.text.translated.page_markup import find_markup_difference  # noqa: PLC0415 - few projects need it
+
+    if difference := find_markup_difference(entry.msgstr, entry.msgid):
+        yield hit("markup-added", what=difference)
 
 
 def _check_unsegmented(entry: PoEntry, context: CheckContext, limits: LengthLimits, recall: Recall) -> Iterator[Hit]:

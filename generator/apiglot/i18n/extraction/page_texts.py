@@ -1,39 +1,65 @@
 """The messages for the hand-written pages that `translations.pages` names: one for each paragraph, heading or cell.
 
 A message belongs to its page, since "Free" is a price in one table and an empty locker in another. Its msgctxt is like
-`page: guides/fees.md`. Only the title that `!!! note` implies is shared by all pages, with the msgctxt `page`.
+`page: guides/fees.md`. Only the title that `!!! note` implies is shared by all pages, with the msgctxt `page: *`.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any
+from collections.abc import Iterable, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import quote
-
-from msgspec.structs import replace
 
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import OWN_PAGES, TextPath
-from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey
-from apiglot.text.page_blocks import PageBlock, find_page_blocks, has_prose
+from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey, format_page_context
+from apiglot.text.page_msgids import create_msgid
+
+if TYPE_CHECKING:
+    from apiglot.text.page_blocks import PageBlock
+
+
+class PageText(NamedTuple):
+    """One use of a message in a page."""
+
+    key: MessageKey
+    place: str
+    """For the translator: `cell under “Prices”`. With a number, a new paragraph would change every later entry."""
+
+
+class SplitPage(NamedTuple):
+    """The texts of a page."""
+
+    file: str
+    """Relative to the project."""
+    texts: Sequence[PageText]
+    locales: tuple[str, ...]
+    """The locales that translate it."""
 
 
 def list_meta_texts(meta: Mapping[str, Any]) -> dict[str, str]:
     """Return the msgids of the front matter that readers see, by key."""
-    texts = {key: meta.get(key) for key in ("title", "description")}
-    return {key: " ".join(text.split()) for key, text in texts.items() if isinstance(text, str) and has_prose(text)}
+    msgids = {}
+    for name in ("title", "description"):
+        text = meta.get(name)
+        if isinstance(text, str) and (msgid := create_msgid(text.strip(), {})):
+            msgids[name] = msgid
+    return msgids
 
 
 def list_page_keys(src_uri: str, meta: Mapping[str, Any], blocks: Sequence[PageBlock]) -> list[MessageKey]:
     """Return the key of each text of a page: those of the front matter, and then those of its blocks."""
-    context = f"{PAGE_TEXT}: {src_uri}"
+    context = format_page_context(src_uri)
     keys = [(context, msgid) for msgid in list_meta_texts(meta).values()]
-    return keys + [(PAGE_TEXT if block.is_implicit else context, block.msgid) for block in blocks]
+    for block in blocks:
+        keys.append((PAGE_TEXT if block.is_implicit else context, block.msgid))
+    return keys
 
 
-def extract_page(file: str, src_uri: str, markdown: str, meta: Mapping[str, Any]) -> Iterator[Message]:
-    """Yield a message for each text of a page, also for a repeated one. `file` is relative to the project."""
+def list_page_texts(src_uri: str, markdown: str, meta: Mapping[str, Any]) -> list[PageText]:
+    """Return the texts of a page in the order of `list_page_keys`, also the repeated ones."""
+    from apiglot.text.page_blocks import find_page_blocks  # noqa: PLC0415 - it loads Python-Markdown
+
     blocks = find_page_blocks(markdown)
-    # A comment names no block number, or a new paragraph would change every later entry of each PO file.
-    places = [f"the page's {key}" for key in list_meta_texts(meta)]
+    places = [f"the page's {name}" for name in list_meta_texts(meta)]
     section = ""
     for block in blocks:
         if block.kind == "heading":
@@ -41,26 +67,34 @@ def extract_page(file: str, src_uri: str, markdown: str, meta: Mapping[str, Any]
             section = f" under “{block.msgid}”"
         else:
             places.append(block.kind + section)
-    keys = list_page_keys(src_uri, meta, blocks)
-    for number, ((context, msgid), place) in enumerate(zip(keys, places, strict=True), 1):
-        path = TextPath(owner=file, block=number)
-        yield Message(
+    return list(map(PageText, list_page_keys(src_uri, meta, blocks), places, strict=True))
+
+
+def create_page_messages(pages: Iterable[SplitPage]) -> list[Message]:
+    """Return one message for each distinct key, with the paths and locales of all its uses."""
+    first_uses: dict[MessageKey, tuple[str, str]] = {}
+    paths: dict[MessageKey, list[TextPath]] = {}
+    locales: dict[MessageKey, tuple[str, ...]] = {}
+    for page in pages:
+        file = quote(page.file)
+        for number, (key, place) in enumerate(page.texts, 1):
+            first_uses.setdefault(key, (file, f"{page.file}, {place}"))
+            paths.setdefault(key, []).append(TextPath(owner=page.file, block=number))
+            if locales.setdefault(key, page.locales) != page.locales:
+                locales[key] = tuple(dict.fromkeys((*locales[key], *page.locales)))
+
+    messages = []
+    for key, (file, comment) in first_uses.items():
+        context, msgid = key
+        message = Message(
             msgid=msgid,
             msgctxt=context,
             domain=OWN_PAGES,
-            comment=f"{file}, {place}",
-            paths=(path,),
-            file=quote(file),
+            comment=comment,
+            paths=tuple(paths[key]),
+            file=file,
+            locales=locales[key],
             is_counted=False,
         )
-
-
-def join_page_messages(uses: Iterable[Message]) -> list[Message]:
-    """Return one message for each distinct key, with the paths and locales of all its uses."""
-    messages: dict[MessageKey, Message] = {}
-    for use in uses:
-        first = messages.setdefault(use.key, use)
-        if first is not use:
-            locales = dict.fromkeys((*(first.locales or ()), *(use.locales or ())))
-            messages[use.key] = replace(first, paths=first.paths + use.paths, locales=tuple(locales))
-    return list(messages.values())
+        messages.append(message)
+    return messages

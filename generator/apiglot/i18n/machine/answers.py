@@ -144,7 +144,7 @@ class AnswerChecker:
         unusable = [finding for finding in findings if finding.check in _NOT_A_TRANSLATION]
         if unusable:
             raise RejectedError(f"{describe_problems(unusable)} (the reply starts with {forms[0][:_MAX_QUOTED]!r})")
-        errors = [finding for finding in findings if finding.severity == "error"]
+        errors = [finding for finding in findings if finding.withholds]
         if errors:
             raise RejectedError(describe_problems(errors))
 

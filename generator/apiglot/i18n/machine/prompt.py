@@ -20,7 +20,7 @@ from apiglot.i18n.machine.client import Chat
 from apiglot.i18n.machine.memory import MemoryMatch, TranslationMemory
 from apiglot.i18n.merging.predecessors import index_blocks
 from apiglot.i18n.merging.sentence_drafts import SentenceMemory
-from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
+from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry, is_page_text
 from apiglot.i18n.po.headers import language_code
 from apiglot.i18n.po.plurals import plural_rule
 
@@ -44,6 +44,10 @@ From "glossary", take the sense that fits: write a word from "use", and none tha
 "known" has translations of some of its sentences. Keep them, unless the context needs other wording.
 If "previous" is present, the English has changed: revise that translation no more than necessary.
 If "plural_forms" is present, the translation is a JSON array with one string for each list of example counts."""
+_MARKDOWN_RULE = """\
+A text whose "context" starts with "page:" is Markdown from a guide. Translate the words of its links, but copy their \
+targets, and every [^footnote], { attribute list } and {{ macro }}. Add no markup.
+"""
 _SOURCE_KEY = 'In the JSON, "english" always holds the source text, in its own language. Never translate that value.\n'
 _PARTICLES = "\nWrite a particle that follows a placeholder inside it, as in {kind|을를}. The pairs are: "
 _STYLE = "\n\nFollow these style notes. Where they disagree, the later one wins.\n"
@@ -117,7 +121,11 @@ class Prompter:
     def _compose_instructions(self, tasks: Sequence[Task], reply_format: str) -> str:
         sources = dict.fromkeys(name_language(self._context.find_source_locale(task.entry)) for task in tasks)
         role = _ROLE.format(source=" and ".join(sources), language=_language_name(self._context.locale))
-        return role + reply_format + ("" if self._context.source.is_english else _SOURCE_KEY) + self._rules
+        if not self._context.source.is_english:
+            reply_format += _SOURCE_KEY
+        if any(is_page_text(task.entry.key) for task in tasks):
+            reply_format += _MARKDOWN_RULE
+        return role + reply_format + self._rules
 
     def _list_terms(self, texts: Sequence[str]) -> list[dict[str, str]]:
         """Return every row for the terms in some texts, and the phrases that the project forbids everywhere."""

@@ -3,22 +3,28 @@
 The entries get their new keys before any merge, as git follows a renamed file. So they keep their text, their review
 state and their comments, and nothing goes to the archive.
 
-A text has moved if it left one page and is new in another. A lone "Free" may be another word there, so the two pages
-must also share a moved sentence, or most of the first page's texts.
+A sentence has moved if it left one page and is new in another. A lone "Free" may be another word there, so such a
+short text moves only with a renamed page, or with the sentence beside it. Otherwise it becomes a draft.
 """
 
 import re
-from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
 from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import OWN_PAGES
 from apiglot.i18n.po.entries import PAGE_TEXT, Catalog, MessageKey, PoEntry, is_page_text
 
-_SENTENCE = re.compile(r"\S\s.*[.!?:]\W*\Z|[。！？]")  # noqa: RUF001
+_SENTENCE = r"\S\s.*[.!?:]\W*\Z|(?:\S+\s){4}|[。！？]"  # noqa: RUF001 - Chinese and Japanese have no spaces
+"""Finds `Call us.`, or five words without a full stop, as in a list."""
+_RENAMED_SHARE = 2 / 3
+"""A renamed page keeps more than this of its texts."""
+_MIN_RUN = 3
+"""A sentence with one neighbour can be chance: many pages end with a table and the same closing sentence."""
 
 
 class Moves(NamedTuple):
@@ -29,51 +35,102 @@ class Moves(NamedTuple):
 
     def follow(self, key: MessageKey) -> MessageKey:
         """Return a message's new key. A renamed page also takes its reworded and archived texts along."""
-        return self.texts.get(key) or self.pages.get(key[0], key[0]), key[1]
+        context, msgid = key
+        return self.texts.get(key) or self.pages.get(context, context), msgid
 
     def apply(self, catalog: Catalog) -> Catalog:
         """Return a catalog whose entries have their new keys."""
 
         def move(entry: PoEntry) -> PoEntry:
-            return replace(entry, msgctxt=self.follow(entry.key)[0])
+            context, _ = self.follow(entry.key)
+            return entry if context == entry.msgctxt else replace(entry, msgctxt=context)
 
         return catalog.mapped(move) if self.texts else catalog
 
 
-def find_moves(before: Iterable[MessageKey], now: Iterable[MessageKey]) -> Moves:
-    """Compare two sets of messages. Of several pages with the same text, the one that shares the most gets it."""
-    old, new = ({key for key in keys if is_page_text(key) and key[0] != PAGE_TEXT} for keys in (before, now))
+class _Place(NamedTuple):
+    position: int
+    is_heading: bool
+
+
+_Page = dict[str, _Place]
+"""The texts of a page in their order, by msgid."""
+
+
+def follow_moves(catalogs: Iterable[Catalog], messages: Iterable[Message]) -> tuple[Catalog, ...]:
+    """Return the POT files, or the PO files of one locale, with today's keys. A PO file may be older than the POT."""
+    catalogs = tuple(catalogs)
+    for catalog in catalogs:
+        if catalog.domain == OWN_PAGES:
+            moves = find_moves(catalog.by_key.values(), messages)
+            return tuple(map(moves.apply, catalogs))
+    return catalogs
+
+
+def find_moves(before: Iterable[PoEntry | Message], now: Iterable[PoEntry | Message]) -> Moves:
+    """Compare two lists of messages. Of several pages with the same text, the one that shares the most gets it."""
+    old_pages, new_pages = _index_pages(before), _index_pages(now)
     arrivals = defaultdict(list)
-    for context, msgid in new - old:
-        arrivals[msgid].append(context)
+    for target, msgid in _iter_texts_only_in(new_pages, old_pages):
+        arrivals[msgid].append(target)
     shared = defaultdict(list)
-    for source, msgid in old - new:
+    for source, msgid in _iter_texts_only_in(old_pages, new_pages):
         for target in arrivals.get(msgid, ()):
             shared[source, target].append(msgid)
-    old_sizes, new_sizes = (Counter(context for context, _ in keys) for keys in (old, new))
 
     def rank(pair: tuple[str, str]) -> tuple[int, float, tuple[str, str]]:
+        """Put the pages that share the most first, and of those the ones with the most similar paths."""
         return -len(shared[pair]), -SequenceMatcher(None, *pair).ratio(), pair
-
-    def is_most(pair: tuple[str, str]) -> bool:
-        return 2 * len(shared[pair]) > old_sizes[pair[0]]
 
     pages: dict[str, str] = {}
     texts: dict[MessageKey, str] = {}
-    related = (pair for pair, msgids in shared.items() if is_most(pair) or any(map(_SENTENCE.search, msgids)))
-    for source, target in sorted(related, key=rank):
-        is_new_name = source not in new_sizes and target not in old_sizes
-        if is_new_name and is_most((source, target)) and target not in pages.values():
+    for source, target in sorted(shared, key=rank):
+        msgids = shared[source, target]
+        has_new_path = source not in new_pages and target not in old_pages
+        is_renamed = has_new_path and len(msgids) > _RENAMED_SHARE * len(old_pages[source])
+        if not is_renamed:
+            msgids = list(_select_moved(msgids, old_pages[source], new_pages[target]))
+        elif target not in pages.values():
             pages.setdefault(source, target)
-        for msgid in shared[source, target]:
+        for msgid in msgids:
             if (source, msgid) not in texts and target in arrivals[msgid]:
                 texts[source, msgid] = target
                 arrivals[msgid].remove(target)
     return Moves(pages, texts)
 
 
-def follow_moves(catalogs: Iterable[Catalog], now: Iterable[MessageKey]) -> tuple[Catalog, ...]:
-    """Return the POT files, or the PO files of one locale, with today's keys. A PO file may be older than the POT."""
-    catalogs = tuple(catalogs)
-    moves = find_moves((key for catalog in catalogs if catalog.domain == OWN_PAGES for key in catalog.by_key), now)
-    return tuple(map(moves.apply, catalogs))
+def _index_pages(messages: Iterable[PoEntry | Message]) -> dict[str, _Page]:
+    pages: dict[str, _Page] = {}
+    for message in messages:
+        if is_page_text(message.key) and message.msgctxt != PAGE_TEXT:
+            page = pages.setdefault(message.msgctxt, {})
+            # extraction/page_texts.py writes the comment.
+            page.setdefault(message.msgid, _Place(len(page), message.comment.endswith(", heading")))
+    return pages
+
+
+def _iter_texts_only_in(pages: Mapping[str, _Page], others: Mapping[str, _Page]) -> Iterator[MessageKey]:
+    for context, page in pages.items():
+        other = others.get(context, {})
+        yield from ((context, msgid) for msgid in page if msgid not in other)
+
+
+def _select_moved(msgids: Sequence[str], source: _Page, target: _Page) -> Iterator[str]:
+    """Yield the sentences among the texts that left one page for another, and the short texts that went with them."""
+    for run in _split_into_runs(msgids, source, target):
+        sentences = [msgid for msgid in run if re.search(_SENTENCE, msgid)]
+        is_passage = len(run) >= _MIN_RUN or target[run[0]].is_heading
+        yield from run if sentences and is_passage else sentences
+
+
+def _split_into_runs(msgids: Sequence[str], source: _Page, target: _Page) -> list[list[str]]:
+    """Group the texts that follow each other in both pages."""
+    runs: list[list[str]] = []
+    expected = None
+    for msgid in msgids:
+        old, new = source[msgid].position, target[msgid].position
+        if (old, new) != expected:
+            runs.append([])
+        runs[-1].append(msgid)
+        expected = (old + 1, new + 1)
+    return runs

@@ -47,10 +47,10 @@ class SkippedDraft(Record, frozen=True, kw_only=True):
 
 
 def find_errors(entry: PoEntry, context: CheckContext) -> list[Finding]:
-    """Return the errors that `check` would report if an entry were accepted."""
+    """Return the findings that would keep an entry off the pages if it were accepted."""
     from apiglot.i18n.checks.locale import check_translation  # noqa: PLC0415 - `sync` runs no checks
 
-    return [finding for finding in check_translation(entry.as_reviewed(), context) if finding.severity == "error"]
+    return [finding for finding in check_translation(entry.as_reviewed(), context) if finding.withholds]
 
 
 def publishable_drafts(catalogs: Iterable[Catalog], context: CheckContext) -> Iterator[MessageKey]:
@@ -155,7 +155,7 @@ def _find_objection(
 
     findings = check_translation(entry.as_reviewed(), context, limits)
     for finding in findings:
-        if finding.severity == "error":
+        if finding.withholds:
             return f"failed the check {finding.check}; see `apiglot check --only catalogs`", finding.advice
 
     doubts = [f"{finding.name}: {finding.advice}" for finding in findings if finding.check in CONTENT_CHECKS]

@@ -10,8 +10,8 @@ from collections.abc import Iterator, Sequence
 from html import unescape
 from pathlib import Path
 
+from apiglot.cache import read_file
 from apiglot.site.assembly.site_files import SiteFiles
-from apiglot.site.cache import read_file
 from apiglot.site.csp import POLICY_FILE, hash_allowed_scripts
 from apiglot.site.records import BuiltLocale, BuiltPage
 

@@ -8,9 +8,9 @@ import zlib
 from collections.abc import Iterator
 from pathlib import Path
 
+from apiglot.cache import read_file
 from apiglot.output import format_count, format_list
 from apiglot.site.assembly.site_files import SiteFiles
-from apiglot.site.cache import read_file
 
 _SUFFIXES = ("gz", "br", "zst")
 _NAMED = 3

@@ -11,6 +11,7 @@ from html import unescape
 from pathlib import Path
 from urllib.parse import quote, unquote
 
+from apiglot.cache import read_file
 from apiglot.listing.host_files import is_host_file
 from apiglot.output import format_list
 from apiglot.site.assembly.redirects import (
@@ -22,7 +23,6 @@ from apiglot.site.assembly.redirects import (
     render_redirect,
 )
 from apiglot.site.assembly.site_files import list_entries
-from apiglot.site.cache import read_file
 from apiglot.site.files import write_file
 from apiglot.site.records import BuiltLocale, Site
 

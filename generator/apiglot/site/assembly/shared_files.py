@@ -10,8 +10,8 @@ from pathlib import Path
 
 from watchfiles import Change, DefaultFilter
 
+from apiglot.cache import digest, read_file
 from apiglot.files.stamps import Stamp, stamp_files
-from apiglot.site.cache import digest, read_file
 
 _REPEATS_WHILE_EDITING = 5
 """An editor that saves as the author types can change a file during several builds in a row."""

@@ -1,7 +1,7 @@
 """Show an untranslated page under the reader's language: its partials, its canonical URL and its `lang`."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -20,11 +20,10 @@ from apiglot.site.locale.adapters.blog_pages import BlogPages
 from apiglot.site.locale.adapters.private_api import wrap_sidebar_title
 from apiglot.site.locale.folders import BorrowedFile, SiteFolders
 from apiglot.site.locale.home import GENERATED_PART, OVERVIEW_END, OVERVIEW_START
+from apiglot.site.locale.page_translation import PageTranslation, get_translation
 from apiglot.text.translated.direction import is_right_to_left
 from apiglot.writers.pages.snippets import PARTIALS, Snippet, expand_snippets
 
-COVERAGE = "translation_coverage"
-"""The key in `page.meta` of the `PageCoverage` of a borrowed page that catalog_pages.py has translated."""
 _TRANSLATION = "data-original"
 """The attribute that marks each translated text of a partial."""
 _BLOCK_MARKER = re.compile(r"^[ \t]*-+8<-+$", re.MULTILINE)
@@ -39,11 +38,6 @@ def is_borrowed(page: Page) -> bool:
     return isinstance(page.file, BorrowedFile)
 
 
-def remove_language_marks(markdown: str) -> str:
-    """Return a translated page without the `<span lang="en">` around its untranslated blocks."""
-    return re.sub(r'<span lang="[\w-]+"(?: class="english")?>(.*?)</span>', r"\1", markdown)
-
-
 class BorrowedPages:
     """Finishes the borrowed pages of one build."""
 
@@ -53,12 +47,14 @@ class BorrowedPages:
         self._notices = notices
         self._source = folders.lender
         self._locale = folders.locale
+        self._with_source_title: set[str] = set()
+        """The `src_uri` of each page whose title `mark_sidebar_titles` has marked."""
 
     def set_canonical_url(self, page: Page, blog: BlogPages) -> None:
         """Name the source page as the one to index. A home page stays indexed, as its generated part is translated."""
         if page.file.src_uri in HOME_PAGES:
             return
-        if COVERAGE in page.meta and not page.meta[COVERAGE].is_mostly_english:
+        if (translated := get_translation(page)) and not translated.is_mostly_untranslated:
             return
         url = str(page.meta.get("canonical") or blog.find_url(self._source, page) or page.url).removeprefix("./")
         if url.startswith(("https://", "http://", "/")):
@@ -111,16 +107,18 @@ class BorrowedPages:
     def mark_sidebar_titles(self, pages: Iterable[Page]) -> None:
         """Give a language to the titles that the sidebar takes from these pages."""
         for page in pages:
-            if page.is_homepage or COVERAGE in page.meta:
+            translated = get_translation(page)
+            if page.is_homepage or (translated and translated.has_title):
                 continue  # Its entry has a translated label.
+            self._with_source_title.add(page.file.src_uri)
             wrap_sidebar_title(page, self._wrap_title)
             if page.is_index and page.parent and page.parent.title == page.title:
                 wrap_sidebar_title(page.parent, self._wrap_title)
 
     def mark_content(self, page: Page) -> None:
         """Give a page's content and table of contents their language, and add the notice."""
-        if COVERAGE in page.meta:
-            page.content = self._notices.annotate(page.content or "", page.meta[COVERAGE])
+        if translated := get_translation(page):
+            self._mark_translated(page, translated)
             return
         before, generated, after = _split_at_generated_part(page)
         if "<h1" not in (page.content or ""):  # The theme would add the title outside the content.
@@ -134,6 +132,16 @@ class BorrowedPages:
         else:
             page.content = generated + self._mark_opening(after)
         self._mark_contents(page.toc, generated)
+
+    def _mark_translated(self, page: Page, translated: PageTranslation) -> None:
+        """Finish a page that a catalog translates. Its untranslated blocks have their marks already."""
+        _, generated, _ = _split_at_generated_part(page)
+        html = page.content or ""
+        if "<h1" not in html:  # The theme would add the title above the notice.
+            is_marked = page.file.src_uri in self._with_source_title
+            html = f"<h1>{self._wrap_title(str(page.title)) if is_marked else page.title}</h1>\n{html}"
+        page.content = self._notices.add_page_notice(html, translated.notice) if translated.notice else html
+        self._mark_contents(page.toc, generated, translated.anchors)
 
     def _mark_opening(self, html: str) -> str:
         """Mark the first text of a page that has a generated part. Translated links to downloads follow its title."""
@@ -149,11 +157,11 @@ class BorrowedPages:
         is_opposite = is_right_to_left(self._source) != is_right_to_left(self._locale)
         return _wrap(self._mark_partials(html), self._source, is_opposite=is_opposite) if html.strip() else ""
 
-    def _mark_contents(self, entries: Iterable[AnchorLink], generated: str) -> None:
+    def _mark_contents(self, entries: Iterable[AnchorLink], generated: str, translated: Container[str] = ()) -> None:
         for entry in entries:
-            if f' id="{entry.id}"' not in generated:
+            if entry.id not in translated and f' id="{entry.id}"' not in generated:
                 entry.title = self._wrap_title(entry.title)
-            self._mark_contents(entry.children, generated)
+            self._mark_contents(entry.children, generated, translated)
 
     def _wrap_title(self, title: str) -> str:
         return f'<span lang="{language_tag(self._source)}">{title}</span>'

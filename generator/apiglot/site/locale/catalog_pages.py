@@ -5,106 +5,169 @@ A block is looked up by its present text, so a reworded one is in the source lan
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import cached_property
+from html import escape
+from pathlib import Path
 
 from markdown import Markdown
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.plugins import get_plugin_logger
 from mkdocs.structure.pages import Page
 
+from apiglot.config import PSEUDO_LOCALE, ConfigFile
+from apiglot.document import phrases
+from apiglot.files.stamps import stamp_file
+from apiglot.fragments.notices import Notices
 from apiglot.fragments.theme_strings import load_page_translations
 from apiglot.i18n.extraction.page_texts import list_meta_texts, list_page_keys
+from apiglot.i18n.extraction.texts import OWN_PAGES
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.languages.prose import count_words
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.i18n.review.coverage import Coverage
-from apiglot.i18n.translations import Translations
+from apiglot.i18n.translations import Localized, Translations
 from apiglot.indexes.records import PageCoverage
 from apiglot.listing.translated_pages import select_catalog_pages
-from apiglot.site.locale.borrowed_pages import COVERAGE
 from apiglot.site.locale.folders import SiteFolders
-from apiglot.text.page_blocks import BlockKind, PageBlock, find_page_blocks
-from apiglot.text.translated.page_rewriting import prepare_translation, rewrite_page
+from apiglot.site.locale.page_translation import TRANSLATION, PageTranslation, mark_draft, mark_language
+from apiglot.text.page_blocks import Heading, PageBlock, find_page_parts
+from apiglot.text.translated.direction import is_right_to_left
+from apiglot.text.translated.page_markup import join_lines
+from apiglot.text.translated.page_rewriting import escape_translation, rewrite_page
 
 _HEADING_ID = re.compile(r'^<h1\b[^>]* id="([^"]*)"', re.MULTILINE)
-_log = get_plugin_logger("apiglot")
+_WITH_BADGE = frozenset({"paragraph", "list item", "cell", "link"})
+"""The blocks that show their language, or that they are drafts, in a badge. A heading also goes into the contents."""
+_WITHOUT_TAGS = frozenset({"image", "tab"})
+"""A tag would show in the `alt` of an image, and change the anchor of a tab."""
 
 
 class CatalogPages:
-    """Translates the pages of one build."""
+    """Translates the pages of one locale's build."""
 
-    def __init__(self, folders: SiteFolders, config: MkDocsConfig) -> None:
+    def __init__(
+        self, project: ConfigFile, folders: SiteFolders, config: MkDocsConfig, notices: Notices, labels: Translations
+    ) -> None:
         self._folders = folders
         self._config = config
+        self._notices = notices
+        self._labels = labels
+        self._project = project
+        self._catalog = Path(folders.root, self._project.paths.locales, folders.locale, f"LC_MESSAGES/{OWN_PAGES}.po")
+        self._stamp = stamp_file(self._catalog)
+        self._translations = load_page_translations(folders.locale, folders.root)
+        self._shown: dict[str, dict[MessageKey, Localized]] = {}
+        """The texts of each page that was read, by `src_uri`."""
 
-    @cached_property
-    def _translations(self) -> Translations:
-        return load_page_translations(self._folders.locale, self._folders.root)
+    def reload(self) -> set[str]:
+        """Read the catalog again if it was saved during a preview. Return the `src_uri` of each page that changes.
+
+        Raises:
+            CatalogError: The catalog cannot be read.
+        """
+        stamp = stamp_file(self._catalog)
+        if stamp == self._stamp:
+            return set()
+        self._translations = load_page_translations(self._folders.locale, self._folders.root)
+        self._stamp = stamp
+        return {src_uri for src_uri, texts in self._shown.items() if self._look_up(texts) != texts}
 
     def translate(self, page: Page, markdown: str) -> str:
         """Return a borrowed page's Markdown, and translate its front matter. With no translation, change nothing."""
-        project = self._folders.project
-        if project is None or not select_catalog_pages(project, [page.file.src_uri]):
+        src_uri = page.file.src_uri
+        if not select_catalog_pages(self._project, [src_uri]):
             return markdown
-        blocks = find_page_blocks(markdown)
-        meta_texts = list_meta_texts(page.meta)
-        keys = list_page_keys(page.file.src_uri, page.meta, blocks)
-        kinds: list[BlockKind] = ["title" for _ in meta_texts] + [block.kind for block in blocks]
-        translated = list(map(self._find_translation, keys, kinds, strict=True))
-        if not any(translated):
+        blocks, headings = find_page_parts(markdown)
+        keys = list_page_keys(src_uri, page.meta, blocks)
+        self._shown[src_uri] = self._look_up(keys)
+        texts = [self._shown[src_uri][key] for key in keys]
+        if not any(map(self._is_translated, texts)):
             return markdown
 
-        for name, text in zip(meta_texts, translated, strict=False):
-            page.meta[name] = text or page.meta[name]
-        page.meta[COVERAGE] = self._measure(dict(zip(keys, translated, strict=True)))
+        meta_texts = dict(zip(list_meta_texts(page.meta), texts, strict=False))
+        block_texts = list(zip(blocks, texts[len(meta_texts) :], strict=True))
+        translated_starts = {block.start for block, text in block_texts if self._is_translated(text)}
+        anchors = self._find_anchors(headings)
+        coverage = self._measure(self._shown[src_uri].values())
+        page.meta[TRANSLATION] = PageTranslation(
+            # The pseudo-locale has no translator to tell.
+            notice="" if self._folders.locale == PSEUDO_LOCALE else self._notices.describe_written_page(coverage),
+            is_mostly_untranslated=coverage.is_mostly_english,
+            has_title=self._has_translated_title(page, meta_texts, headings[:1], translated_starts),
+            anchors=tuple(anchor for start, anchor in anchors.items() if start in translated_starts),
+        )
+        for name, text in meta_texts.items():
+            if self._is_translated(text):
+                page.meta[name] = self._label_in_words(join_lines(text.text), text)
+
         changes = []
-        for block, translation in zip(blocks, translated[len(meta_texts) :], strict=True):
-            if text := translation or self._mark_untranslated(block):
-                changes.append((block, text))
-        return rewrite_page(markdown, changes, self._find_anchors(blocks))
+        for block, text in block_texts:
+            if self._is_translated(text):
+                changes.append((block, self._format_translation(block, text)))
+            elif block.kind not in _WITHOUT_TAGS:
+                changes.append((block, self._mark_untranslated(block, coverage)))
+        return rewrite_page(markdown, changes, anchors)
 
-    def _find_translation(self, key: MessageKey, kind: BlockKind) -> str:
-        context, msgid = key
-        localized = self._translations.lookup(msgid, context)
-        if localized.language != self._folders.locale:
-            return ""
-        text = prepare_translation(localized.text, msgid, kind)
-        if not text and (position := self._translations.location(msgid, context)):
-            _log.info(
-                "%s:%s: the translation is not shown, because its links, tags or macros differ from its source text",
-                position.where,
-                position.lineno,
-            )
-        return text
+    def _look_up(self, keys: Iterable[MessageKey]) -> dict[MessageKey, Localized]:
+        return {(context, msgid): self._translations.lookup(msgid, context) for context, msgid in keys}
 
-    def _mark_untranslated(self, block: PageBlock) -> str:
-        """Return a block with its language, or "" to leave it alone: a tag would show in an image's `alt`."""
-        if block.kind in {"label", "title"}:
-            return ""
-        mark = ' class="english"' if block.kind in {"paragraph", "list item"} else ""
-        return f'<span lang="{language_tag(self._folders.lender)}"{mark}>{block.msgid}</span>'
+    def _is_translated(self, text: Localized) -> bool:
+        return text.state != "fallback"
 
-    def _measure(self, texts: dict[MessageKey, str]) -> PageCoverage:
+    def _has_translated_title(
+        self, page: Page, meta_texts: Mapping[str, Localized], first_heading: Sequence[Heading], translated: set[int]
+    ) -> bool:
+        """Follow MkDocs, which takes a title from the front matter, or else from `# Fees`, or from the file's name."""
+        if "title" in page.meta:
+            return "title" in meta_texts and self._is_translated(meta_texts["title"])
+        return any(heading.level == 1 and heading.start in translated for heading in first_heading)
+
+    def _format_translation(self, block: PageBlock, text: Localized) -> str:
+        markdown = escape_translation(text.text, block.msgid, block.kind)
+        if text.state == "draft" and block.kind in _WITH_BADGE:
+            return mark_draft(markdown, escape(self._draft_label))
+        return self._label_in_words(markdown, text)
+
+    def _label_in_words(self, translation: str, text: Localized) -> str:
+        """Label a draft in plain text, so that the sidebar, the table of contents and search have the label too."""
+        return f"{translation} ({self._draft_label})" if text.state == "draft" else translation
+
+    @cached_property
+    def _draft_label(self) -> str:
+        return self._labels.gettext(phrases.DRAFT.msgid, phrases.DRAFT.context)
+
+    def _mark_untranslated(self, block: PageBlock, coverage: PageCoverage) -> str:
+        source = self._folders.lender
+        # On a page that is mostly untranslated, one notice replaces the badges.
+        has_badge = block.kind in _WITH_BADGE and not coverage.is_mostly_english
+        direction = "rtl" if is_right_to_left(source) else "ltr"
+        return mark_language(block.msgid, language_tag(source), direction, has_badge=has_badge)
+
+    def _measure(self, texts: Collection[Localized]) -> PageCoverage:
+        """Count the words of each distinct text once, as on a page of the reference."""
         words: Counter[str] = Counter()
-        is_model_written = False
-        for (context, msgid), text in texts.items():
-            localized = self._translations.lookup(msgid, context)
-            words[localized.state if text else "fallback"] += count_words(msgid)
-            is_model_written |= bool(text) and localized.origin == "built-in"
+        for text in texts:
+            words[text.state] += count_words(text.source)
         return PageCoverage(
             percent=Coverage(words=words.total(), translated_words=words["translated"]).percent,
+            # Without any words, `Coverage` would report 100%.
             draft_percent=Coverage(words=words.total() or 1, translated_words=words["draft"]).percent,
-            has_fallback=not all(texts.values()),
+            has_fallback="fallback" in words,
             has_other_fallback=not self._translations.source.is_english,
-            built_in="own" if is_model_written else "",
+            built_in="own" if any(text.origin == "built-in" for text in texts) else "",
         )
 
-    def _find_anchors(self, blocks: Sequence[PageBlock]) -> dict[int, str]:
-        """Return the anchor that each heading has in the source language, with the site's own `slugify` and icons."""
-        headings = [block for block in blocks if block.kind == "heading"]
-        # `auto_append` would add other headings.
-        extensions = [name for name in self._config.markdown_extensions if name != "pymdownx.snippets"]
-        converter = Markdown(extensions=extensions, extension_configs=self._config.mdx_configs)
-        html = converter.convert("\n\n".join(f"# {block.msgid} {block.attributes}" for block in headings))
-        return dict(zip((block.start for block in headings), _HEADING_ID.findall(html), strict=False))
+    def _find_anchors(self, headings: Sequence[Heading]) -> dict[int, str]:
+        """Return the anchor that each heading has in the source language, by its `start`."""
+        html = self._converter.reset().convert("\n\n".join(f"# {heading.text}" for heading in headings))
+        return dict(zip((heading.start for heading in headings), _HEADING_ID.findall(html), strict=False))
+
+    @cached_property
+    def _converter(self) -> Markdown:
+        """Has the site's own `slugify`, and the extensions that change a heading's text, such as that for icons."""
+        # A plugin's extension is an object, which records what it converts. `auto_append` would add other headings.
+        names = [name for name in self._config.markdown_extensions if isinstance(name, str)]
+        extensions = [name for name in names if name != "pymdownx.snippets"]
+        # `baselevel` would turn `<h1>` into another tag.
+        toc = {**self._config.mdx_configs.get("toc", {}), "baselevel": 1}
+        return Markdown(extensions=extensions, extension_configs={**self._config.mdx_configs, "toc": toc})

@@ -20,16 +20,17 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 
+from apiglot.cache import digest, digest_values, read_file, walk
 from apiglot.files.plan import is_inner_path
 from apiglot.fragments.conversion.page import FastPage, PageConverter
 from apiglot.indexes.records import Indexes, SearchEntry, SearchPage
 from apiglot.record import Record
-from apiglot.site.cache import digest, digest_values, read_file, walk
 from apiglot.site.files import link_file
 from apiglot.site.locale.adapters.private_api import replace_conversion, skip_writing
 from apiglot.site.locale.adapters.search import SiteSearch
 from apiglot.site.locale.extras import Extras
 from apiglot.site.locale.home import INTRODUCTION
+from apiglot.site.locale.page_translation import select_shared_meta
 from apiglot.writers.pages.snippets import expand_snippets
 
 _SNIPPET_MARKER = "8<-"
@@ -248,7 +249,7 @@ class PageReuse:
     def _describe_frame(self, pages: Iterable[Page]) -> Iterator[object]:
         """Yield what the navigation, the title and the breadcrumbs of a page can show about other pages."""
         for page in pages:
-            yield page.file.src_uri, page.url, page.title, {**page.meta, "description": None}
+            yield page.file.src_uri, page.url, page.title, select_shared_meta(page)
         for src_uri, index in self._indexes.items():
             release = index.home.release if index.home else None
             shown = (index.position, index.nav_title, index.nav_group, index.former_urls, release)

@@ -11,10 +11,10 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
+from apiglot.cache import digest, read_entry, write_entry
 from apiglot.files.state_folder import CACHE_DIR
 from apiglot.output import format_list
 from apiglot.record import Record
-from apiglot.site.cache import digest, read_entry, write_entry
 from apiglot.site.locale.inputs import LocaleInputs
 from apiglot.site.locale.page_reuse import PageReuse, PublishedFiles, RenderedPages
 from apiglot.site.records import BuiltLocale

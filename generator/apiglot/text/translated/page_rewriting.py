@@ -1,85 +1,62 @@
 """Write translations into a hand-written page. Every other character of the page stays as it is.
 
-`## Fees` becomes `## Тарифи { #fees }`. A translation can have only the tags, links and macros of its own block.
+`## Fees` becomes `## Тарифи { #fees }`, so that links to the heading work in every language.
 """
 
 import re
 from collections.abc import Iterable, Mapping
-from functools import cache, lru_cache
-from html.parser import HTMLParser
-
-from markdown import Markdown
 
 from apiglot.text.page_blocks import BlockKind, PageBlock
+from apiglot.text.page_msgids import CODE_SPAN
+from apiglot.text.translated.page_markup import escape_stray_marks, find_markup_difference, join_lines
 
-_BLOCK_START = re.compile(r"\A(\d+(?=[.)] )|(?=[#>]|[-+*:] |---|===|!!!|\?\?\?|:::|///|~~~|\$\$))(.)")
-"""Ends with a sign that would start a list, heading, quotation, admonition or directive, as in `1. Januar`."""
-_CODE_OR_BAR = re.compile(r"(`+).+?\1|\{\{.*?\}\}|\\.|([|`])")
-_DIRECTIVE = re.compile(r"\{\{.*?\}\}|\{%.*?%\}|\{[{%#!*]|[%#]\}|8<")
-"""What mkdocs-macros and the extensions for includes read before Markdown does, and so also inside code."""
-_FREE_TAGS = frozenset({"em", "/em", "strong", "/strong", "code", "/code", "br", "/br"})
-_MARKUP = re.compile(r"[<\[{]|\A\W")
+_BLOCK_START = re.compile(
+    r"\A(?P<before>\d+(?=[.)](?: |\Z))"  # `1. Januar`
+    r"|\*?\[[^\]]*\] ?(?=:)"  # `[Hinweis]: gratis`, which would define a link or an abbreviation.
+    r"|\*?(?=\[[^\]]*\Z)"  # The start of such a definition, which the line after a hard break could end.
+    r"|(?=[-=*_+:| ]+\Z)"  # A rule, or the line below a heading or a table's header.
+    r"|(?=[#>]|[-+*:] |---|===|!!!|\?\?\?|:::|///|~~~|\$\$))"
+    r"(?P<sign>.)"
+)
+"""Ends with a sign that would start a list, heading, quotation, admonition or directive."""
+_BAR = re.compile(rf"\\.|{CODE_SPAN}|\{{\{{.*?\}}\}}|(?P<sign>\|)")
+"""Captures a `|` that would end a cell."""
+_BRACKET = re.compile(rf"\\.|{CODE_SPAN}|\{{\{{.*?\}}\}}|(?P<sign>[\[\]])")
+"""Captures a bracket that could end the text of a link."""
+_FINAL_HASH = re.compile(r"(?<!\\)#\Z")
+"""The end of `Client für C#`, which would be the closing mark of a heading."""
 _HAS_ID = re.compile(r"[{: ](?:#|id=)")
+"""The id in `{ #fees }` or `{: id=fees }`."""
 
 
 def prepare_translation(translation: str, msgid: str, kind: BlockKind) -> str:
     """Return a translation as one line of Markdown, or "" if it adds a tag, link, attribute, macro or include."""
-    text = re.sub(r"\s*\n\s*", " ", translation.replace("\r", "\n")).strip()
-    if sorted(_DIRECTIVE.findall(text)) != sorted(_DIRECTIVE.findall(msgid)):
-        return ""
-    if kind == "cell":
-        text = _CODE_OR_BAR.sub(lambda match: f"\\{match[2]}" if match[2] else match[0], text)
-    if kind == "heading":
-        text = re.sub(r"#\Z", "&#35;", text)
-    if kind != "title":
-        text = _BLOCK_START.sub(lambda match: f"{match[1]}&#{ord(match[2])};", text)
-    # Either would take the place of the `]` or `|` that follows, or of a heading's anchor.
-    if text.endswith("\\") or (kind == "heading" and text.endswith("}") and not msgid.endswith("}")):
-        return ""
-    if kind != "label" and not _MARKUP.search(text):
-        return text
-    tags = _list_tags(text, kind)
-    return text if tags and tags <= _list_tags(msgid, kind) | _FREE_TAGS else ""
+    return "" if find_markup_difference(translation, msgid) else escape_translation(translation, msgid, kind)
 
 
-@lru_cache(maxsize=4096)
-def _list_tags(text: str, kind: BlockKind) -> frozenset[str]:
-    """Return the tags that a block renders to, with the attributes that a translation must keep."""
-    # In a heading and a cell, a final attribute list applies to the block itself.
-    templates = {"label": "[{}](#)", "heading": "# {}", "cell": "# {}", "term": "# {}", "title": "# {}"}
-    html = _create_renderer().reset().convert(templates.get(kind, "{}").format(text))
-    reader = _TagReader()
-    reader.feed(html)
-    reader.close()
-    return frozenset(reader.tags)
+def escape_translation(translation: str, msgid: str, kind: BlockKind) -> str:
+    """Return a translation as one line of Markdown that stays inside its block."""
+    text = escape_stray_marks(join_lines(translation), msgid)
+    match kind:
+        case "title" | "tab":
+            return text  # No block can start inside its quotes.
+        case "link" | "image":
+            # Either can be alone in a cell.
+            return _BAR.sub(_escape_as_entity, _BRACKET.sub(_escape_sign, text))
+        case "cell":
+            text = _BAR.sub(_escape_sign, text)
+        case "heading":
+            text = _FINAL_HASH.sub("&#35;", text)
+    # A backslash does not escape all of these signs.
+    return _BLOCK_START.sub(lambda match: f"{match['before']}&#{ord(match['sign'])};", text)
 
 
-class _TagReader(HTMLParser):
-    """Reads `<a href="https://a.org" title="A">` as `a href=web`: a link may open a translation of its target."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.tags: set[str] = set()
-
-    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        parts = [tag]
-        for name, value in attrs:
-            if name == "href" and str(value).startswith(("https://", "http://")):
-                parts.append("href=web")
-            elif name not in {"title", "alt"}:
-                parts.append(f"{name}={value!r}")
-        self.tags.add(" ".join(parts))
-
-    def handle_endtag(self, tag: str) -> None:
-        self.tags.add(f"/{tag}")
-
-    def handle_comment(self, data: str) -> None:
-        self.tags.add(f"<!--{data}")  # Hooks expand comments such as `<!-- md:version 1.0 -->`.
+def _escape_sign(match: re.Match[str]) -> str:
+    return f"\\{match['sign']}" if match["sign"] else match[0]
 
 
-@cache
-def _create_renderer() -> Markdown:
-    return Markdown(extensions=["attr_list"])
+def _escape_as_entity(match: re.Match[str]) -> str:
+    return f"&#{ord(match['sign'])};" if match["sign"] else match[0]
 
 
 def rewrite_page(markdown: str, texts: Iterable[tuple[PageBlock, str]], anchors: Mapping[int, str]) -> str:
@@ -87,15 +64,19 @@ def rewrite_page(markdown: str, texts: Iterable[tuple[PageBlock, str]], anchors:
     parts = []
     position = 0
     for block, text in texts:
-        parts += [markdown[position : block.start], block.template.format(text)]
+        before, after = block.comments
+        parts += [markdown[position : block.start], before, block.template.format(text), after]
         if block.kind == "heading":
             parts.append(_format_attributes(block.attributes, anchors.get(block.start, "")))
         position = block.end
-    return "".join([*parts, markdown[position:]])
+    parts.append(markdown[position:])
+    return "".join(parts)
 
 
 def _format_attributes(attributes: str, anchor: str) -> str:
+    """Return the attribute list of a heading, after a space. An id that the author wrote stays."""
     if not anchor or _HAS_ID.search(attributes):
         return f" {attributes}".rstrip()
+    others = attributes.strip("{:} ")
     # Without the space, mkdocs-macros would read `{#` as the start of a comment.
-    return " ".join(filter(None, (" {", f"#{anchor}", attributes.strip("{:} "), "}")))
+    return f" {{ #{anchor} {others} }}" if others else f" {{ #{anchor} }}"

@@ -10,7 +10,7 @@ from urllib.parse import unquote
 
 from msgspec.structs import replace
 
-from apiglot.commands.checking.cached_results import CachedResults
+from apiglot.cache import CachedResults
 from apiglot.commands.checking.site.assets import check_assets
 from apiglot.commands.checking.site.broken_pages import check_written_pages
 from apiglot.commands.checking.site.description_links import check_description_links

@@ -13,11 +13,11 @@ from typing import TYPE_CHECKING
 import msgspec
 from msgspec.structs import replace
 
+from apiglot.cache import InputFiles, digest, digest_values, read_entry, write_entry
 from apiglot.commands.publishing.cache.models import dump_parsed_model, restore_parsed_model
 from apiglot.document.own_pages import list_linked_paths
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.record import Record
-from apiglot.site.cache import InputFiles, digest, digest_values, read_entry, write_entry
 from apiglot.site.records import MIKE_VERSION
 from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.own_pages import find_own_pages

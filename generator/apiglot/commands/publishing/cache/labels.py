@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from pathlib import Path
 
+from apiglot.cache import digest_values, read_entry, write_entry
 from apiglot.i18n.extraction.messages import Message, NamedText, extract_ui_messages
 from apiglot.record import Record
-from apiglot.site.cache import digest_values, read_entry, write_entry
 
 _ENTRY = "labels"
 

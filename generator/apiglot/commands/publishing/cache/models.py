@@ -13,12 +13,12 @@ from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from apiglot.cache import digest, digest_values, read_entry, write_entry
 from apiglot.document.nodes import Outline
 from apiglot.i18n.extraction.messages import Message
 from apiglot.model.api import Api
 from apiglot.model.views.hiding import Visible
 from apiglot.record import Record
-from apiglot.site.cache import digest, digest_values, read_entry, write_entry
 
 _OTHER_NAMES = frozenset(
     {

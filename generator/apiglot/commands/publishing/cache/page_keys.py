@@ -3,12 +3,12 @@
 import msgspec
 
 from apiglot.bundled import is_built_in_template
+from apiglot.cache import digest
 from apiglot.document.localize import Document
 from apiglot.document.usage import iter_partial_names
 from apiglot.files.plan import read_tree
 from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.translations import Translations
-from apiglot.site.cache import digest
 from apiglot.workspace.messages import shipped_catalogs
 from apiglot.workspace.state import ProjectState
 

@@ -1,0 +1,79 @@
+"""Turn the Markdown of one block of a hand-written page into its msgid. These rules are part of the stored format.
+
+`See the [fees].` becomes `See the [fees](fees.md).` The msgid has the URL, since a translated `[fees]` would find no
+definition. It has no HTML comments, which are a writer's notes and must not be translated into visible text.
+"""
+
+import re
+from collections.abc import Mapping
+
+LinkDefinitions = Mapping[str, tuple[str, str | None]]
+"""The URL and title of each `[fees]: fees.md` of a page, by its name in lower case."""
+
+CODE_SPAN = r"(?P<code>(?<![`\\])(?P<ticks>`+)(?!`).+?(?<!`)(?P=ticks)(?!`))"
+"""The first alternative of each pattern that must leave inline code alone."""
+_LINE_BREAK = re.compile(r"[ \t]*\n[ \t]*")
+_COMMENT = re.compile(rf"{CODE_SPAN}|<!--.*?-->")
+_SPACES = re.compile(rf"{CODE_SPAN}|[ \t]{{2,}}|\t")
+_STATEMENT = re.compile(r"\{%|\{#\s")
+"""The start of `{% if beta %}` or `{# a note #}`. mkdocs-macros reads these also inside code."""
+_REFERENCE = re.compile(
+    rf"{CODE_SPAN}|(?<!\\)\[(?P<text>(?:[^\[\]`]|`[^`]*`|\[[^\[\]]*\])+)\]"
+    r"(?: ?\[(?!\^)(?P<id>[^\[\]]*)\]|(?!\(|\[[^^]))"
+)
+"""`[the fees][fees]`, `[fees][]` or `[fees]`. The text can have an image: `[![a map]][a map]`."""
+_NOT_WORDS = re.compile(
+    rf"{CODE_SPAN}"
+    r"|\]\([^()]*\)|\]\[[^\[\]]*\]|\[\^[^\[\]]*\]"  # `](fees.md)`, `][lamps.Lamp]` of autorefs, or `[^fees]`
+    r"|<[^<>]*>|\{[^{}]*\}+"  # A tag, a macro or an attribute list.
+    r"|:[a-z][\w+-]*:|\+\+\S+\+\+|&#?\w+;|\w+://\S+"  # `:material-check:`, `++ctrl+c++`, an entity or a URL.
+)
+_SCRIPT = re.compile(rf"{CODE_SPAN}|<(?P<script>script|style)\b", re.IGNORECASE)
+
+
+def create_msgid(text: str, definitions: LinkDefinitions) -> str:
+    """Return a block on one line, or "" if it has nothing to translate."""
+    line = _LINE_BREAK.sub(" ", text)
+    if _STATEMENT.search(line):
+        return ""  # A translation could move text out of the condition or comment.
+    if "<!--" in line:
+        line = _COMMENT.sub(lambda match: match["code"] or "", line)
+    line = _SPACES.sub(lambda match: match["code"] or " ", line).strip(" ")
+    if definitions:
+        line = _inline_links(line, definitions)
+    return line if has_prose(line) else ""
+
+
+def list_comments(text: str) -> tuple[str, str]:
+    """Return the HTML comment that starts a block, and its others. A hook may expand `<!-- md:version 1.0 -->`."""
+    before, after = "", ""
+    if "<!--" in text:
+        for match in _COMMENT.finditer(_LINE_BREAK.sub(" ", text)):
+            if match["code"]:
+                continue
+            if match.start() == 0:
+                before = f"{match[0]} "
+            else:
+                after += f" {match[0]}"
+    return before, after
+
+
+def has_prose(text: str) -> bool:
+    """Return whether inline Markdown has a letter that readers see as text, and no script."""
+    if "<" in text and any(match["script"] for match in _SCRIPT.finditer(text)):
+        return False
+    return any(map(str.isalpha, _NOT_WORDS.sub("", text)))
+
+
+def _inline_links(line: str, definitions: LinkDefinitions) -> str:
+    def inline(match: re.Match[str]) -> str:
+        name = (match["id"] or match["text"] or "").lower()
+        if name not in definitions:
+            return match[0]
+        text = _inline_links(match["text"], definitions)
+        url, title = definitions[name]
+        # In an inline link, a bracket or a quote would end the URL.
+        target = f"<{url}>" if re.search(r"[()'\"]", url) else url
+        return f'[{text}]({target} "{title}")' if title else f"[{text}]({target})"
+
+    return _REFERENCE.sub(inline, line)

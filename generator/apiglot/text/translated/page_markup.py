@@ -1,0 +1,142 @@
+"""Keep the translation of a block of a hand-written page from adding markup. Such a page is not escaped later.
+
+For "Read the [terms](terms.md).", the translation "Lies die [AGB](agb.md)." has a link that its source lacks, so
+`find_markup_difference` refuses it. It may change emphasis, code, the words of a `title`, and the address of a web
+link. `escape_stray_marks` deals with the signs that are markup only by accident, such as a backtick for an apostrophe.
+
+The texts are scanned and not rendered, because the result must hold with any extension and plugin of the site.
+"""
+
+import re
+from collections import Counter
+from typing import NamedTuple
+
+from apiglot.text.page_msgids import CODE_SPAN
+
+_DIRECTIVE = re.compile(r"\{\{.*?\}\}|\{[{%#!*]|[%#]\}|8<")
+"""What mkdocs-macros and the extensions for includes read before Markdown does, and so also inside code."""
+_TOKEN = re.compile(
+    r"(?P<escape>\\[\\`*_{}\[\]()>#+.!|-])"
+    rf"|{CODE_SPAN}"
+    r"|(?P<macro>\{\{.*?\}\})"
+    r"|(?P<footnote>\[\^[^\]]*\])"  # `[^fees]`
+    r"|(?P<opening>!?\[)"
+    r"|(?P<target>\]\((?:<[^<>]*>|[^()]|\([^()]*\))*\)?)"  # `](fees.md "Fees")`
+    r"|(?P<reference>\]\[(?!\^)[^\[\]]*\])"  # `][lamps.Lamp]`, which a plugin resolves.
+    r"|(?P<closing>\])"
+    r"|(?P<tag><[A-Za-z/!?][^<>]*>|<[^\s<>@]+@[^\s<>]+>)"  # `<kbd>`, `<https://a.org>` or `<2@a.org>`
+    r"|(?P<attributes>(?<=[)\]}*_`>:=^~+$])\{[^{}]*\})"  # `{ .button }`, directly after an inline element.
+    r"|(?P<stray>[`{\\]|<(?=[A-Za-z/!?]))"
+)
+_WORDS = r"""(?:"[^"<>`\[\]{}\\]*"|'[^'"<>`\[\]{}\\]*')"""
+"""Quoted text without a sign that Markdown would read."""
+_WEB_URL = r"""https?://(?:[^\s()<>"'`\\]|\([^\s()<>"'`\\]*\))+"""
+_WEB_TARGET = re.compile(rf"\]\({_WEB_URL}\)|\]\(<{_WEB_URL}>\)|<{_WEB_URL}>")
+_WEB_HREF = re.compile(rf"""(?<=\shref=)(["']){_WEB_URL}\1""")
+_LINK_TITLE = re.compile(rf" +{_WORDS}(?=\)\Z)")
+_WORDED_ATTRIBUTE = re.compile(rf"(?<=[\s{{])(title|alt)={_WORDS}")
+_ANCHOR = re.compile(r"\A\[\^|\A\{.*(?<=[{:\s])#|\A[<{].*\b(?:id|name)=")
+"""Markup that other links lead to: `[^fees]`, `{ #fees }` or `<a id="fees">`. A strict build fails without it."""
+_ELEMENT = re.compile(r"<(?P<end>/?)(?P<name>[A-Za-z][\w-]*)(?:\s[^<>]*)?(?<!/)>")
+_FREE_TAG = re.compile(r"</?(?:em|strong|code)>|<br ?/?>")
+_VOID_ELEMENTS = frozenset({"br", "hr", "img", "input", "wbr"})
+_ESCAPES = {"`": r"\`", "{": r"\{", "<": "&lt;"}
+
+
+class _Markup(NamedTuple):
+    tokens: dict[str, str]
+    """Each link target, tag and attribute list as it is written, by the part of it that a translation must keep."""
+    open_elements: Counter[str]
+    """For each HTML element, its start tags less its end tags."""
+
+
+def join_lines(translation: str) -> str:
+    """Return a msgstr on one line, since a line break could start another block."""
+    return " ".join(filter(None, map(str.strip, translation.splitlines())))
+
+
+def find_markup_difference(translation: str, msgid: str) -> str:
+    """Return why a page cannot show a translation, such as `has “<b>”, which the source text lacks`, or ""."""
+    text = join_lines(translation)
+    directives, source_directives = set(_DIRECTIVE.findall(text)), set(_DIRECTIVE.findall(msgid))
+    markup, source = _read_markup(text), _read_markup(msgid)
+
+    added = sorted(directives - source_directives)
+    added += [written for token, written in markup.tokens.items() if token not in source.tokens]
+    if added:
+        return f"has “{added[0]}”, which the source text lacks"
+    missing = sorted(source_directives - directives)
+    missing += [source.tokens[token] for token in filter(_ANCHOR.match, source.tokens) if token not in markup.tokens]
+    if missing:
+        return f"lacks the “{missing[0]}” of the source text"
+    for name in sorted({*markup.open_elements, *source.open_elements}):
+        # A translation may leave out a tag that nothing closes, such as the placeholder `<name>`.
+        if markup.open_elements[name] not in {0, source.open_elements[name]}:
+            return f"has an unpaired “<{name}>” or “</{name}>”"
+    return ""
+
+
+def _read_markup(text: str) -> _Markup:
+    markup = _Markup({}, Counter())
+    openings: list[re.Match[str]] = []
+    for match in _TOKEN.finditer(text):
+        written = match[0]
+        match match.lastgroup:
+            case "opening":
+                openings.append(match)
+            case "closing" | "reference" | "target":
+                opening = openings.pop() if openings else None
+                if token := _describe_link(opening, match):
+                    markup.tokens[token] = text[opening.start() : match.end()] if opening else written
+            case "tag" | "attributes" | "footnote":
+                if not _FREE_TAG.fullmatch(written):
+                    markup.tokens[_drop_free_parts(written)] = written
+                element = _ELEMENT.fullmatch(written)
+                if element and element["name"] not in _VOID_ELEMENTS:
+                    markup.open_elements[element["name"]] += -1 if element["end"] else 1
+    return markup
+
+
+def _describe_link(opening: re.Match[str] | None, closing: re.Match[str]) -> str:
+    """Return the part of a link or an image that a translation must keep, or "" for plain brackets."""
+    if closing.lastgroup == "closing":
+        return ""
+    target = _LINK_TITLE.sub("", closing[0])
+    if opening is None or opening[0] == "![":
+        return f"![{target}"  # A reader's browser loads an image unasked, so its address stays.
+    if target == "][]":
+        return closing.string[opening.start() : closing.end()]  # In `[Lamp][]`, the text is also the target.
+    return _drop_free_parts(target)
+
+
+def _drop_free_parts(token: str) -> str:
+    if _WEB_TARGET.fullmatch(token):
+        return "web link"  # It may open a translation of its target. `link-different` reports any other change.
+    return _WORDED_ATTRIBUTE.sub(r"\1=", _WEB_HREF.sub("web", token))
+
+
+def escape_stray_marks(text: str, msgid: str) -> str:
+    """Escape each backtick, brace and `<` that could become markup with the text around the block.
+
+    Two lone backticks in two cells of a row would join those cells.
+    """
+    source_prose = re.sub(CODE_SPAN, "", msgid)
+
+    def escape(match: re.Match[str]) -> str:
+        sign = match["stray"]
+        if sign == "\\" and match.end() == len(text):
+            return "&#92;"  # It would escape the `]` or `|` that follows the block.
+        if sign == "{" and _is_brace_of_source(text, match.start(), source_prose):
+            return sign
+        return _ESCAPES.get(sign, match[0])
+
+    return _TOKEN.sub(escape, text)
+
+
+def _is_brace_of_source(text: str, position: int, source_prose: str) -> bool:
+    r"""Return whether a `{` is one of the source text, as in the formula `$\sqrt{2}$`, which an escape would break."""
+    # At the start of a line or after a space, it could be the attribute list of the whole block.
+    if position == 0 or text[position - 1].isspace():
+        return False
+    content, brace, _ = text[position - 1 :].partition("}")
+    return content + brace in source_prose
