@@ -112,6 +112,39 @@ def test_a_draft_is_shown_while_it_equals_the_built_in_translation(side, correct
     assert explanation in skipped.explanation
 
 
+BUILT_IN = "Exit status from the last termination of the container"
+DRAFTS = "translations: {publish_drafts: true}"
+DRAFT = TRANSLATED.as_fuzzy()
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "is_counted"),
+    [
+        pytest.param({}, {"size": BUILT_IN}, True, id="built in, for a new text"),
+        pytest.param({"size": BUILT_IN, "locales": "en"}, {"size": BUILT_IN}, True, id="built in, for a new language"),
+        pytest.param({"size": BUILT_IN}, {"size": BUILT_IN, "settings": "title: Other"}, False, id="shown before"),
+        pytest.param({"settings": DRAFTS}, {"entries": [DRAFT], "settings": DRAFTS}, True, id="a published draft"),
+        pytest.param({"entries": [DRAFT]}, {"entries": [DRAFT], "settings": DRAFTS}, True, id="drafts turned on"),
+        pytest.param({}, {"entries": [DRAFT]}, False, id="an unpublished draft"),
+        pytest.param({}, {"entries": [TRANSLATED]}, False, id="reviewed"),
+    ],
+)
+def test_the_summary_counts_the_unreviewed_translations_that_go_live(side, before, after, is_counted):
+    def build(entries=(), **options):
+        return side(*entries, **options)
+
+    summary = format_page_summary(compare(build(**before), build(**after)))
+
+    counts = [part for part in summary.split("; ") if "unreviewed" in part]
+    assert counts == (["1 unreviewed translation published in uk"] if is_counted else [])
+
+
+def test_each_language_has_its_own_count_of_unreviewed_translations(side):
+    diff = compare(side(locales="en, uk, de, ko"), side(size=BUILT_IN, locales="en, uk, de, ko"))
+
+    assert "1 unreviewed translation published in uk, 1 in ko;" in format_page_summary(diff)
+
+
 def test_a_new_language_says_how_much_of_it_is_translated(side):
     summary = format_page_summary(compare(side(locales="en"), side(TRANSLATED)))
 
