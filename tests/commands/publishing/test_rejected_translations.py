@@ -1,13 +1,18 @@
 """No build or export publishes a translation that would harm readers, or stops a project that `check` passes."""
 
 import re
+from contextlib import closing
 
 import polib
 import pytest
+from apiglot.commands.publishing.building import describe_preview
+from apiglot.commands.publishing.previewing import Regeneration
 from apiglot.diagnostics.registry import CATEGORIES, CHECKS
 from apiglot.i18n.po.entries import MODEL_WRITTEN
+from apiglot.workspace.state import ProjectState
 
 from tests.i18n.projects import configure, edit_entry, make_project, po_file, run, write_crd
+from tests.site.assembly.preview import Watched
 from tests.support.installed_commands import serving, wait_for_text
 from tests.support.programs import run_program
 from tests.support.small_sources import snapshot, write
@@ -269,6 +274,24 @@ def test_the_preview_of_the_project_shows_the_text(project, command):
 
     with serving(*command, cwd=project) as url:
         wait_for_text(url + PAGE.removeprefix("site/"), WRONG)
+
+
+def test_the_preview_names_a_text_that_would_stop_the_build(project):
+    edit_entry(project, "de", ENGLISH, msgstr=RIGHT)
+    state = ProjectState(project)
+
+    with closing(Watched(describe_preview(state), Regeneration(state, ("en", "de")))) as watched:
+        edit_entry(project, "de", ENGLISH, msgstr=WRONG)
+        while not (notice := watched.next_event()["error"]):
+            pass
+
+        place = r"locales/de/LC_MESSAGES/light\.po:\d+"
+        assert re.match(rf"a build would stop, because a translation has an error: {place}: number-different", notice)
+        watched.heard(f"warning: {notice}")
+        assert WRONG in watched.page("/de/reference/light/lamp-v1/")
+
+        edit_entry(project, "de", ENGLISH, msgstr=RIGHT)
+        assert not watched.next_event()["error"]
 
 
 @pytest.mark.parametrize("program", ["mkdocs", "zensical"])
