@@ -76,6 +76,7 @@ def test_an_embedded_field_is_in_the_contents_and_the_search_index(name, once):
     entries = index.get("docs") or index["items"]
     found = {re.split(r"/?#|\.html", entry["location"])[0] for entry in entries if ENGLISH in entry["text"]}
     assert {"guides/tls", LAMP} <= found
+    assert [] == [entry["location"] for entry in entries if "Required only" in entry["text"]]
 
 
 @pytest.mark.parametrize("name", ["redirects", "redirects-i18n"])

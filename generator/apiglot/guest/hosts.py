@@ -7,15 +7,18 @@ processor that knows. Without one, the directive still works, in English unless 
 import posixpath
 import re
 import sys
+from copy import copy
 from html import escape
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
+import lxml.html
 from markdown import Markdown
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import PluginError
 from mkdocs.structure.files import File, InclusionLevel
+from mkdocs.structure.pages import Page
 
 from apiglot.config import ENGLISH
 from apiglot.errors import ApiglotError
@@ -176,6 +179,35 @@ def create_page_file(config: MkDocsConfig, src_uri: str, content: str, inclusion
         )
     i18n.i18n_files_per_language[i18n.current_language].append(alternates[i18n.current_language])
     return alternates[i18n.current_language]
+
+
+def exclude_controls_from_search(config: MkDocsConfig) -> None:
+    """Keep the field trees and the switch to the originals out of the index of MkDocs' own search plugin.
+
+    It ignores `data-search-exclude`, and reads `page.content`, from which the theme then renders the page.
+    Material's plugin has another name, `material/search`.
+    """
+    index: Any = getattr(config.plugins.get("search"), "search_index", None)
+    add_page = getattr(index, "add_entry_from_context", None)
+    if add_page is None:
+        return
+
+    def add_page_without_controls(page: Page) -> None:
+        indexed = copy(page)
+        indexed.content = _remove_controls(page.content or "")
+        add_page(indexed)
+
+    index.add_entry_from_context = add_page_without_controls
+
+
+def _remove_controls(html: str) -> str:
+    if "data-search-exclude" not in html:
+        return html
+    content = lxml.html.fragment_fromstring(html, create_parent="div")
+    for element in (*content.find_class("fields"), *content.find_class("apiglot-switch")):
+        if "data-search-exclude" in element.attrib:
+            element.drop_tree()
+    return lxml.html.tostring(content, encoding="unicode")
 
 
 def label_search_entries(html: str, config: MkDocsConfig) -> str:

@@ -30,6 +30,7 @@ from apiglot.guest.assets import ASSETS, SCRIPT, STYLES, read_assets
 from apiglot.guest.extension import ApiglotExtension
 from apiglot.guest.hosts import (
     create_page_file,
+    exclude_controls_from_search,
     label_search_entries,
     list_site_languages,
     site_language,
@@ -232,9 +233,10 @@ class GuestPlugin(BasePlugin[_NoOptions]):
         insert_reference(nav, files, reference_title, titles, shared, split_kinds=self._split_kinds)
         place_subpages(files, unlisted)
 
-    def on_env(self, _env: object, /, *, files: Files, **_: Any) -> None:
-        """Accept the site's links to fields that are now on subpages."""
+    def on_env(self, _env: object, /, *, files: Files, config: MkDocsConfig, **_: Any) -> None:
+        """Accept the site's links to fields that are now on subpages, and prepare the search index."""
         accept_forwarded_links(files, self._parents)
+        exclude_controls_from_search(config)
 
     def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, **_: Any) -> str:
         """Let the page load its originals and large trees on demand, and keep the search results of languages apart."""
