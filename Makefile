@@ -23,8 +23,8 @@ serve: $(VENV)/.runtime ## preview the site, reloading when catalogs, the model 
 diff: $(VENV)/.runtime ## show the doc-diff that a pull request against BASE=main would get
 	@$(BIN)/apiglot diff "$(BASE)..." --ack .github/acknowledgements.yml --output html=build/diff.html $(ARGS)
 
-test: setup ## run the fast tests that need only Python
-	@$(PYTEST) -m "not extended" $(ARGS)
+test: setup ## run the tests in memory, the snapshots, this site's tests, and the main commands on a small project
+	@$(PYTEST) -m "not extended and (everyday or not disk)" $(ARGS)
 
 .PHONY: test-site
 test-site: setup ## build a copy of the site and test it, in a browser too if Chromium is installed
@@ -39,7 +39,7 @@ clean: ## remove the environment, the site, the test data and every cache
 	rm -rf $(VENV) build dist site .apiglot/cache .mypy_cache .pytest_cache .ruff_cache .hypothesis .import_linter_cache
 
 .DEFAULT_GOAL := help
-.PHONY: help setup site serve test test-extended test-all test-weblate test-quick fuzz check docs golden bench wheel lock audit clean
+.PHONY: help setup site serve test test-extended test-all test-weblate test-full fuzz check docs golden bench wheel lock audit clean
 .DELETE_ON_ERROR:
 
 # Lists each target that has a `##` comment, under the `##@` heading above it.
@@ -48,7 +48,7 @@ help:
 		/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
 
 # These targets start many Python processes. Let them cache bytecode, even if the environment disables that.
-site serve diff check docs golden test test-site test-quick test-next-python test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
+site serve diff check docs golden test test-site test-full test-next-python test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
 
 ##@ Changing Apiglot
 
@@ -85,8 +85,8 @@ audit: $(TOOLS)/.ready ## check the locked dependencies for known vulnerabilitie
 
 ##@ More tests and measurements
 
-test-quick: setup ## run the fast tests that need no project on disk
-	@$(PYTEST) -m "not extended and not disk" $(ARGS)
+test-full: setup ## run the tests of `make test`, and the other fast tests, which use projects on disk
+	@$(PYTEST) -m "not extended" $(ARGS)
 
 test-extended: setup ## run the slow tests, and those that need a browser, an API server or real documents
 	@$(PYTEST) -m extended $(ARGS)
@@ -96,8 +96,8 @@ test-all: setup ## run the fast and the extended tests, including the repetition
 
 NEXT_PYTHON ?= $(shell cd / && python3.15 -c 'import sys; print(sys.executable)' 2>/dev/null)
 .PHONY: test-next-python
-test-next-python: build/next-python/.installed ## run test-quick and the README's commands on Python 3.15, which lacks the CEL library
-	@APIGLOT_REQUIRE_CEL= $(MAKE) --no-print-directory --old-file=setup test-quick VENV=build/next-python
+test-next-python: build/next-python/.installed ## run `make test` and the README's commands on Python 3.15, which lacks the CEL library
+	@APIGLOT_REQUIRE_CEL= $(MAKE) --no-print-directory --old-file=setup test VENV=build/next-python
 	@PATH="$(CURDIR)/build/next-python/bin:$$PATH" bash .ci/readme
 
 KEYWORD_TESTS = tests/sources/test_parameters.py tests/sources/schemas/test_schema.py tests/compat/test_model_format.py tests/compat/test_overlays.py tests/writers/test_every_fact.py \

@@ -35,7 +35,7 @@ jobs:
         run: echo "changed=$(bash .ci/scope "$BASE")" >> "$GITHUB_OUTPUT"
         env:
           BASE: ${{ github.event_name == 'pull_request' && 'HEAD^1' || github.event.merge_group.base_sha || github.event.before }}
-  # The parts `slow` and `browser` include these tests.
+  # The parts `quick` and `browser` include these tests.
   site:
     needs: scope
     if: needs.scope.outputs.changed == 'content'
@@ -98,7 +98,7 @@ jobs:
       fail-fast: false
       matrix:
         # `.ci/run --list` prints these, `maintainer`, and `exhaustive`, which newest.yml runs.
-        part: [lint, quick, next-python, browser, server, data, slow]
+        part: [lint, quick, disk, next-python, browser, server, data, slow]
     runs-on: ubuntu-24.04
     timeout-minutes: 40
     permissions:

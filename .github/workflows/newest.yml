@@ -38,7 +38,7 @@ jobs:
           make lock ARGS=--upgrade
           git diff --unified=0 tools/requirements.lock | grep -E '^[-+][a-z]' || true
       - run: make site ARGS=--strict
-      - run: make test
+      - run: make test-full
         if: ${{ !cancelled() && steps.upgrade.outcome == 'success' }}
       - name: Test with the newest themes, plugins and site generators
         if: ${{ !cancelled() && steps.upgrade.outcome == 'success' }}
@@ -96,5 +96,5 @@ jobs:
       - run: pipx install --python python .
       - run: bash .ci/readme
       # The Makefile needs a POSIX system.
-      - run: make site test
+      - run: make site test-full
         if: ${{ !cancelled() && runner.os == 'macOS' }}

@@ -33,4 +33,4 @@ def test_the_contributors_git_settings_fail_no_test(result):
 
 @pytest.mark.skipif(sys.platform != "linux", reason="needs /proc")
 def test_the_cpu_time_of_each_part_is_printed(result):
-    assert float(re.search(r"each part =+\n +([\d.]+) s  (quick|slow)", result.stdout)[1]) > 0
+    assert float(re.search(r"each part =+\n +([\d.]+) s  (disk|slow)", result.stdout)[1]) > 0

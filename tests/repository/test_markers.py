@@ -1,4 +1,4 @@
-"""`make test-quick` selects tests by their fixtures, and the tests for maintainers run only on request."""
+"""`make test` selects tests by their fixtures, and the tests for maintainers run only on request."""
 
 import sys
 

@@ -46,7 +46,7 @@ def clone(root, tmp_path_factory):
     "arguments",
     [
         pytest.param(["check"], id="check"),
-        pytest.param(["test"], id="test"),
+        pytest.param(["test-full"], id="test"),
         pytest.param(["test-site"], id="site", marks=pytest.mark.browser),
     ],
 )

@@ -248,11 +248,18 @@ def list_ci_parts() -> dict[str, str]:
 
 def test_every_test_is_in_exactly_one_part_of_ci():
     expressions = [compile(markers, part, "eval") for part, markers in list_ci_parts().items() if markers]
+    names = (*EXTENDED, "disk", "everyday")
 
-    for presence in product((False, True), repeat=len(EXTENDED)):
-        markers = dict(zip(EXTENDED, presence, strict=True), extended=any(presence))
+    for presence in product((False, True), repeat=len(names)):
+        markers = dict(zip(names, presence, strict=True), extended=any(presence[: len(EXTENDED)]))
 
         assert 1 == sum(eval(expression, {}, markers) for expression in expressions), markers  # noqa: S307
+
+
+def test_the_first_part_of_ci_is_make_test():
+    (markers,) = re.findall(r'^test: .*\n\t.* -m "(.*?)"', text("Makefile"), re.MULTILINE)
+
+    assert markers == list_ci_parts()["quick"]
 
 
 def test_the_workflow_has_a_job_for_each_part_of_ci():

@@ -13,7 +13,16 @@ import pytest
 
 from tools.bench.measure import iter_process_tree
 
-_PARTS = {name: name for name in ("exhaustive", "maintainer", "browser", "server", "data")} | {"extended": "slow"}
+_PARTS = {
+    "exhaustive": "exhaustive",
+    "maintainer": "maintainer",
+    "browser": "browser",
+    "server": "server",
+    "data": "data",
+    "extended": "slow",
+    "everyday": "quick",
+    "disk": "disk",
+}
 """A test is in the part of the first of these markers that it has, as in `.ci/run --list`."""
 _LISTED_FILES = 20
 

@@ -1,4 +1,4 @@
-"""The markers that divide the tests into `make test` and the rest."""
+"""The markers that divide the tests into `make test-full` and the rest."""
 
 EXTENDED = (
     *("browser", "server", "data", "fuzz", "lowest", "materialx", "plugins", "editor", "gettext", "renderers"),
@@ -6,4 +6,4 @@ EXTENDED = (
     "maintainer",
     "exhaustive",
 )
-"""The markers of the tests that `make test` leaves out, slowest first."""
+"""The markers of the tests that `make test-full` leaves out, slowest first."""

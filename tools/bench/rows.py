@@ -321,12 +321,12 @@ def measure_size(workspace: Workspace, _: int) -> Iterator[Figure]:
 
 
 def measure_tests(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time `make test-quick` against `make test`, in a clone of the last commit."""
+    """Time `make test` against `make test-full`, in a clone of the last commit."""
     # Otherwise it would inherit the ARGS of `make bench`.
     make = BenchProject(workspace.check_out("HEAD"), ("env", "MAKEFLAGS=", "ARGS=", "make"), workspace.log)
     make.run("test", "ARGS=--collect-only")  # Installs the tools and compiles the tests.
-    pairs = [[make.run(target).cpu_seconds for target in ("test-quick", "test")] for _ in range(rounds)]
-    yield compare("`make test-quick`, relative to `make test`", pairs, 0.33)
+    pairs = [[make.run(target).cpu_seconds for target in ("test", "test-full")] for _ in range(rounds)]
+    yield compare("`make test`, relative to `make test-full`", pairs, 0.4)
 
 
 def _compare_builds(name: str, workspace: Workspace, rounds: int, *sides: Sequence[object]) -> Figure:
