@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from apiglot.harvest.blocks import count_sentences, split_blocks
 from apiglot.harvest.matching import BlockMatch
-from apiglot.i18n.merging.predecessors import pair_blocks
+from apiglot.i18n.merging.block_pairs import pair_blocks
 from apiglot.text.translated.escaping import unescape_markup
 from apiglot.text.translated.inserting import Syntax, insert_translations, insert_unsegmented
 from apiglot.text.translated.rendered_markup import renders_alike

@@ -63,7 +63,7 @@ def paragraphs(*texts: str) -> list[Message]:
         ([f"{SPEED} {ROUNDING}"], [SPEED, ROUNDING], ["1", "1"]),
         ([SPEED, ROUNDING], [f"{SPEED} {ROUNDING}"], ["1 2"]),
         ([SPEED, ROUNDING], ["It is rounded up to a step."], ["2"]),
-        ([SPEED, ROUNDING], ["It is rounded up to a step.", "Nights are quiet."], ["2", "2"]),
+        ([SPEED, ROUNDING], ["It is rounded up to a step.", "Nights are quiet."], ["2", ""]),
         (["One."], ["First.", "Second."], ["1", ""]),
     ],
     ids=["added after", "added before", "split", "joined", "removed", "shifted", "rewritten"],

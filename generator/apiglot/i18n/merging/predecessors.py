@@ -6,13 +6,13 @@ unchanged ones, and the rest are paired by their shared words. For `[A, B]` and 
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from difflib import SequenceMatcher
 from itertools import groupby
 from operator import itemgetter
 from typing import NamedTuple
 
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import parse_reference
+from apiglot.i18n.merging.block_pairs import collect_words, find_closest, pair_blocks
 from apiglot.i18n.merging.renames import PlacedText, pair_renamed
 from apiglot.i18n.merging.rewordings import pair_rewordings
 from apiglot.i18n.po.entries import MessageKey, PoEntry, is_page_text
@@ -20,11 +20,6 @@ from apiglot.i18n.po.entries import MessageKey, PoEntry, is_page_text
 Blocks = Mapping[str, Mapping[int, MessageKey]]
 """The messages of each description, by its path and then by block number."""
 
-_WORD = re.compile(r"\w+")
-_MIN_SHARED = 0.5
-"""The share of a paragraph's words that shows that it came from another one."""
-_MIN_JOINED = 0.7
-"""The share of a paragraph's words that shows that it went into a joined one."""
 _VERSION = re.compile(r"(?:^|(?<=\.))v\d\w*\.(?=[A-Z])")
 """The API version in the name of a type, such as `io.k8s.api.apps.v1.Deployment`."""
 
@@ -126,71 +121,5 @@ def _sort_by_likeness(descriptions: list[list[MessageKey]], blocks: list[Message
     """Sort descriptions by the number of words in which they differ from `blocks`."""
     if len(descriptions) <= 1:
         return descriptions
-    words = _collect_words(*blocks)
-    return sorted(descriptions, key=lambda description: len(_collect_words(*description) ^ words))
-
-
-def _collect_words(*keys: MessageKey) -> frozenset[str]:
-    return frozenset(word for _, msgid in keys for word in _WORD.findall(msgid.lower()))
-
-
-def is_related(one: MessageKey, other: MessageKey) -> bool:
-    """Return whether the shorter message has enough of its words in the longer one to have come from it."""
-    shorter, longer = sorted((_collect_words(one), _collect_words(other)), key=len)
-    return len(shorter & longer) / max(len(shorter), 1) >= _MIN_SHARED
-
-
-def find_closest(new: Iterable[MessageKey], old: Iterable[MessageKey]) -> Iterator[tuple[MessageKey, MessageKey]]:
-    """Pair each new message with the most similar old one, if they have most of their words in common."""
-    old_words = {key: _collect_words(key) for key in old}
-    for key in new:
-        words = _collect_words(key)
-        likeness = {}
-        for old_key, other_words in old_words.items():
-            # The Jaccard similarity: shared words divided by all words.
-            likeness[old_key] = len(words & other_words) / max(len(words | other_words), 1)
-        closest = max(likeness, key=likeness.__getitem__, default=None)
-        if closest and likeness[closest] >= _MIN_SHARED:
-            yield key, closest
-
-
-def pair_blocks(
-    old: Sequence[MessageKey], new: Sequence[MessageKey]
-) -> Iterator[tuple[Sequence[MessageKey], MessageKey]]:
-    """Pair each new block with the old ones that it replaced, among those between the same unchanged blocks."""
-    for tag, old_start, old_end, new_start, new_end in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
-        if tag == "replace":
-            yield from _pair_changed_blocks(old[old_start:old_end], new[new_start:new_end])
-
-
-def _pair_changed_blocks(
-    old: Sequence[MessageKey], new: Sequence[MessageKey]
-) -> Iterator[tuple[Sequence[MessageKey], MessageKey]]:
-    """Follow blocks through edits, splits and joins by their words. Their order decides where the words do not."""
-    words = {key: _collect_words(key) for key in (*old, *new)}
-
-    def share(part: MessageKey, whole: MessageKey) -> float:
-        """Return the fraction of the words of `part` that `whole` has too."""
-        return len(words[part] & words[whole]) / max(len(words[part]), 1)
-
-    def likeness(one: MessageKey, other: MessageKey) -> float:
-        return share(one, other) + share(other, one)
-
-    # The most similar new block for each old one.
-    successors = {old_key: max(new, key=lambda new_key: likeness(old_key, new_key)) for old_key in old}
-    for position, new_key in enumerate(new):
-        origins = [old_key for old_key in old if successors[old_key] == new_key]
-        joined = [old_key for old_key in origins if share(old_key, new_key) >= _MIN_JOINED]
-        closest = max(old, key=lambda old_key: likeness(old_key, new_key))
-        resembles_old_block = is_related(closest, new_key)
-        has_same_count = len(old) == len(new)
-        is_in_place = has_same_count and likeness(old[position], new_key) >= likeness(closest, new_key)
-        if is_in_place or (has_same_count and not resembles_old_block):
-            # Edited in place, or rewritten so much that only its position is left to go by.
-            yield [old[position]], new_key
-        elif len(joined) > 1:
-            # Several paragraphs became one.
-            yield joined, new_key
-        elif resembles_old_block or successors[closest] == new_key:
-            # Moved, or split off from a longer paragraph.
-            yield [closest], new_key
+    words = collect_words(*blocks)
+    return sorted(descriptions, key=lambda description: len(collect_words(*description) ^ words))

@@ -18,7 +18,8 @@ from collections.abc import Set as AbstractSet
 
 from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG, Message
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
-from apiglot.i18n.merging.predecessors import Predecessor, find_closest, pair_blocks
+from apiglot.i18n.merging.block_pairs import find_closest, pair_blocks
+from apiglot.i18n.merging.predecessors import Predecessor
 from apiglot.i18n.merging.prefilled import has_own_text
 from apiglot.i18n.merging.rewordings import is_paired_by_wording, pair_rewordings
 from apiglot.i18n.po.entries import HINTS, Catalog, MessageKey, PoEntry
