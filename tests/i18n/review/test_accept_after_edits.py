@@ -90,3 +90,15 @@ def test_the_pot_file_keeps_the_replaced_english_until_the_last_language_is_corr
     assert "catalog-stale" not in run(project, "check", "--only", "catalogs")
     run(project, "update")
     assert FIRST not in read_pot(project)
+
+
+def test_nothing_is_restored_while_the_source_is_ahead_of_the_model(project):
+    reword(project, SECOND)
+    write_crd(project, {"room": THIRD})
+
+    for_old_words = run(project, "update", "--accept", "Excludes the lamps")
+    for_new_sentence = run(project, "update", "--accept", THIRD, code=3)
+
+    assert "run `apiglot sync`, and then repeat this command" in for_old_words
+    assert "run `apiglot sync`, and then repeat this command" in for_new_sentence
+    assert read_entries(project, "de")[SECOND].state == "outdated"

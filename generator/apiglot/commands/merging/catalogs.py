@@ -15,6 +15,8 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from apiglot.commands.merging.accepted_copies import take_back_unlinked_copies
+from apiglot.commands.merging.archives import merge_archives
 from apiglot.commands.merging.catalog_sides import Sides, read_sides
 from apiglot.commands.merging.displaced_entries import Rivals, update_displaced_entries
 from apiglot.errors import CatalogError, DuplicateMessageError
@@ -180,6 +182,7 @@ class _LocaleMerge:
         sides_by_path = {}
         for conflict in pending:
             sides_by_path[conflict.path] = self._add_merged_file(conflict)
+        self._merge_archive_again(pending[0], sides_by_path)
         changed_paths = self._apply_displaced_entries(sides_by_path)
 
         self.marked = {conflict.path: conflict for conflict in pending if conflict.marker_line}
@@ -193,13 +196,21 @@ class _LocaleMerge:
                 files[path] = _format_catalog(catalog, self.contents[path], rivals)
         return files
 
+    def _merge_archive_again(self, first: Conflict, sides_by_path: Mapping[str, Sides]) -> None:
+        """Merge a conflicted archive with the help of the other files, which could not be read without it."""
+        if first.path == self._archive_path and first.marker_line:
+            bases = [sides.base for path, sides in sides_by_path.items() if path != first.path]
+            self._catalogs[first.path] = merge_archives(sides_by_path[first.path], bases)
+
     def _apply_displaced_entries(self, sides_by_path: Mapping[str, Sides]) -> set[str]:
         """Update `_catalogs` and `_rivals` for the entries that left their file. Return the changed catalogs' paths."""
         before = dict(self._catalogs)
-        for path in sorted(sides_by_path.keys() - {self._archive_path}):
+        for path in sorted(sides_by_path, key=lambda path: (path != self._archive_path, path)):
             new_rivals = update_displaced_entries(path, sides_by_path[path], self._catalogs)
             for new_path, rivals in new_rivals.items():
                 self._rivals.setdefault(new_path, {}).update(rivals)
+            if path != self._archive_path:
+                take_back_unlinked_copies(path, sides_by_path[path], self._catalogs)
         return {path for path, catalog in self._catalogs.items() if catalog != before[path]}
 
     def _is_apiglot_catalog(self, path: str, versions: Sequence[bytes]) -> bool:

@@ -1,6 +1,7 @@
 """The commands that work on catalogs: `update`, `harvest`, `translate` and `stats`.
 
 updating.py      `update`; reviewing.py does `--review` and `--accept`, with the *selectors.py and sentence_search.py
+restoring.py     `--accept` after a harmless rewording; quoted_changes.py finds the changes that its values leave out
 catalog_merge.py the merge and the plan of the PO files, which `update`, `harvest` and `translate` share
 harvesting.py    `harvest`; translated_documents.py and edited_documents.py take OpenAPI documents and CRDs
 separating.py    plans the message contexts that a harvest adds

@@ -3,9 +3,11 @@
 merge.py is the entry point, and decides which translation a changed message starts with. It uses these modules:
 
     predecessors.py     the message that a new one replaced; stale_po_files.py does that for an out-of-date file
+    block_pairs.py      pairs the old and the new paragraphs of one text by their words
     moved_pages.py      gives the entries of a renamed page, or of a moved paragraph, their new msgctxt
     rewordings.py       the previous wording of a title in `nav`, or of an override's string
     last_edits.py       keeps the text that an edit replaced in the POT file, for `update --accept`
+    accepted_copies.py  links the copies that `--accept` makes, so that a correction of one reaches the others
     inheritance.py      the translation that a new message gets from the one that it replaced
     cosmetic.py         changes of the source text that need no new translation; addresses.py follows links
     sentence_drafts.py  drafts from sentences that other messages have translated

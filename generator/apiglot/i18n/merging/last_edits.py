@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping
 
 from msgspec.structs import replace
 
+from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 
@@ -20,6 +21,29 @@ def read_replaced_texts(pots: Iterable[Catalog]) -> dict[MessageKey, str]:
     for pot in pots:
         texts.update((entry.key, entry.previous) for entry in pot.entries if entry.previous)
     return texts
+
+
+def find_merged_messages(old: Iterable[PoEntry], messages: Iterable[Message]) -> set[MessageKey]:
+    """Return the messages of each description for which the `old` POT entries have the texts of two branches.
+
+    A new text there combines the branches, and is nobody's edit: one of its sentences may have changed its meaning
+    before its author reworded it.
+    """
+    msgids: dict[tuple[str, str], str] = {}
+    merged_places = set()
+    for entry in old:
+        for reference in entry.references:
+            place, _, block = reference.rpartition(":")
+            if block.isdecimal() and msgids.setdefault((entry.msgctxt, reference), entry.msgid) != entry.msgid:
+                merged_places.add(place)
+    if not merged_places:
+        return set()
+
+    merged = set()
+    for message in messages:
+        if any(reference.rpartition(":")[0] in merged_places for reference in message.references):
+            merged.add(message.key)
+    return merged
 
 
 def set_replaced_texts(pots: Iterable[Catalog], texts: Mapping[MessageKey, str]) -> tuple[Catalog, ...]:

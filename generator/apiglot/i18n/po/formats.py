@@ -27,6 +27,8 @@
 10. A POT entry can have a previous msgid: the text that its last edit replaced, while a translation of it is outdated.
     A number inside a sentence starts no list, and wrapped lines of Chinese and Japanese are joined without a space.
     POT files and archives record this number. Other PO files keep 9, and are migrated if the POT files lack a msgid.
+11. An archive can have entries that start with `apiglot-accepted`, and link a translation to its accepted copy.
+    A msgctxt that starts with `page` marks a block of a hand-written page. Other msgids are those of format 10.
 
 Since 0.10.0, the paragraph of the built-in `fieldManager` names `application/apply-patch+yaml`. Its old msgid
 identifies the entry to correct in a file of any format; see migrations/media_type.py.
@@ -40,7 +42,7 @@ from collections.abc import Iterable, Sequence
 from apiglot.errors import CatalogError
 from apiglot.i18n.po.entries import Catalog, Header
 
-FORMAT = 10
+FORMAT = 11
 """The format of a project's catalogs, which its POT files record."""
 _PO_FORMAT = 9
 """Raise this only if a PO file can no longer be read without it. The number ends the header of each PO file, and PO

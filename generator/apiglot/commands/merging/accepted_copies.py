@@ -1,0 +1,60 @@
+"""Find the copies of a translation that one branch has corrected or withdrawn, where no link records them.
+
+The update acts on the links that `--accept` leaves in the archive; see i18n/merging/accepted_copies.py. There is none
+if a cherry-pick brings a correction without the rewording before it, if the reworded text is still in use elsewhere,
+or if a release before 0.25.0 made the copy. The base of the merge then shows which text was corrected.
+"""
+
+from collections.abc import Iterator, MutableMapping
+
+from msgspec.structs import replace
+
+from apiglot.commands.merging.catalog_sides import Sides
+from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.merging.accepted_copies import is_corrected, make_link, take_back
+from apiglot.i18n.merging.archive import add_to_archive
+from apiglot.i18n.merging.block_pairs import is_related
+from apiglot.i18n.merging.stale_po_files import identify_field
+from apiglot.i18n.po.entries import Catalog, PoEntry
+from apiglot.i18n.po.three_way import describe_work
+
+
+def take_back_unlinked_copies(path: str, sides: Sides, catalogs: MutableMapping[str, Catalog]) -> None:
+    """Change the merged `catalogs` of one locale for the texts that a side has corrected in the file `path`."""
+    archive_path = next((where for where, catalog in catalogs.items() if catalog.domain == ARCHIVE), None)
+    for base, correction, other_side in _iter_corrections(sides):
+        catalog = catalogs[path]
+        new_keys = other_side.by_key.keys() - sides.base.by_key.keys()
+        copies = [entry for key, entry in catalog.by_key.items() if key in new_keys and _is_copy(entry, base)]
+
+        # The update ignores a link to a message that stays in use, in this file or in another.
+        stays_in_use = base.key in other_side.by_key or base.key not in catalog.by_key
+        if copies and (stays_in_use or archive_path is None):
+            entries = (take_back(entry, correction) if entry in copies else entry for entry in catalog.entries)
+            catalogs[path] = replace(catalog, entries=tuple(entries))
+            copies = []
+        if archive_path is not None:
+            archive = catalogs[archive_path]
+            copies += [entry for entry in archive.entries if _is_copy(entry, base)]
+            if copies:
+                catalogs[archive_path] = add_to_archive(archive, [make_link(base, copy) for copy in copies])
+
+
+def _iter_corrections(sides: Sides) -> Iterator[tuple[PoEntry, PoEntry, Catalog]]:
+    """Yield each published entry of the base that a side has corrected, with that correction and the other side."""
+    for side, other_side in ((sides.ours, sides.theirs), (sides.theirs, sides.ours)):
+        for key, base in sides.base.by_key.items():
+            entry = side.by_key.get(key)
+            if entry is None or describe_work(entry) == describe_work(base):
+                continue
+            if base.is_published and is_corrected(entry, base):
+                yield base, entry, other_side
+
+
+def _is_copy(entry: PoEntry, original: PoEntry) -> bool:
+    """Return whether an entry publishes the text of `original` for another wording of its source text."""
+    if entry.forms != original.forms or not entry.is_published:
+        return False
+    if entry.msgctxt != original.msgctxt or entry.msgid == original.msgid:
+        return False
+    return identify_field(entry.comment) == identify_field(original.comment) or is_related(entry.key, original.key)

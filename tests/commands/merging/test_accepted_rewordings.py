@@ -1,0 +1,148 @@
+"""`--accept` undoes no translator's correction, and publishes no older meaning, however git joins two branches."""
+
+import random
+
+import pytest
+
+from tests.commands.merging.lamps import CORRECTION, MISTAKE, WAYS, Lamps
+
+SENTENCE = "It is checked every minute."
+pytestmark = pytest.mark.slow
+each_rejection = pytest.mark.parametrize("reject", [Lamps.correct, Lamps.withdraw])
+
+
+def choose_ways(seed):
+    """Parametrize a test with every way of joining, of which CI runs two."""
+    in_ci = random.Random(seed).sample(WAYS, 2)
+    ways = [pytest.param(way, marks=() if way in in_ci else pytest.mark.exhaustive) for way in WAYS]
+    return pytest.mark.parametrize("way", ways)
+
+
+@pytest.fixture(scope="module")
+def template(tmp_path_factory):
+    return Lamps(tmp_path_factory.mktemp("lamps")).start()
+
+
+@pytest.fixture
+def lamps(template, tmp_path):
+    return template.copy(tmp_path / "clone")
+
+
+@pytest.mark.ci_each_value
+@pytest.mark.parametrize("way", WAYS)
+@each_rejection
+def test_a_rejection_outlives_a_rewording_on_another_branch(lamps, reject, way):
+    lamps.diverge(lambda: reject(lamps), lambda: lamps.reword("evry", "every"), way)
+
+    assert lamps.published is None
+    lamps.accept(SENTENCE)
+    assert lamps.published == (CORRECTION if reject is Lamps.correct else None)
+    lamps.run("check")
+
+
+@each_rejection
+def test_a_rejection_outlives_an_acceptance_that_is_a_commit_of_its_own(lamps, reject):
+    def reword_and_accept():
+        lamps.change("evry", "every")
+        lamps.accept(SENTENCE)
+
+    lamps.diverge(lambda: reject(lamps), reword_and_accept, "rebase back")
+
+    assert lamps.published in {None, CORRECTION}
+
+
+@choose_ways(2)
+@pytest.mark.parametrize("reject", [Lamps.correct, pytest.param(Lamps.withdraw, marks=pytest.mark.exhaustive)])
+def test_a_rejection_outlives_the_loss_of_its_own_rewording(lamps, reject, way):
+    def reword_and_reject():
+        lamps.reword("evry", "each")
+        reject(lamps)
+
+    lamps.diverge(reword_and_reject, lambda: lamps.reword("evry", "every"), way, english="other")
+
+    assert lamps.published in {None, CORRECTION}
+
+
+@each_rejection
+def test_a_picked_rejection_reaches_the_wording_that_this_branch_has(lamps, reject):
+    lamps.git("checkout", "-qb", "other")
+    lamps.reword("evry", "every")
+    reject(lamps)
+    lamps.git("checkout", "-q", "main")
+
+    lamps.join(("cherry-pick", "other"))
+
+    assert "evry" in lamps.entry.msgid
+    assert lamps.published is None
+
+
+def test_a_correction_is_what_returns_after_both_branches_have_archived_the_message(lamps):
+    def correct_and_change():
+        lamps.correct()
+        lamps.change("evry", "no")
+
+    lamps.diverge(lambda: lamps.change("evry", "one"), correct_and_change, "merge")
+    lamps.change("one", "evry")
+
+    assert lamps.published == CORRECTION
+
+
+@each_rejection
+def test_a_rejection_outlives_the_rebase_of_an_edit_and_its_revert(lamps, reject):
+    def change_and_revert():
+        lamps.change("evry", "no")
+        lamps.change("no minute", "evry minute")
+
+    lamps.diverge(change_and_revert, lambda: reject(lamps), "rebase")
+
+    assert lamps.published == (CORRECTION if reject is Lamps.correct else None)
+
+
+@each_rejection
+def test_a_rejection_outlives_a_return_to_the_earlier_english(lamps, reject):
+    lamps.reword("evry", "every")
+    reject(lamps)
+    lamps.run("check")  # The translator has run no command.
+
+    lamps.change("every", "evry")
+
+    assert lamps.published is None
+    assert (lamps.entry.msgstr == CORRECTION) if reject is Lamps.correct else lamps.entry.is_withdrawn
+
+
+@choose_ways(4)
+def test_a_merge_of_two_edits_is_not_the_edit_of_either_author(lamps, way):
+    lamps.diverge(lambda: lamps.change("Includes", "Excludes"), lambda: lamps.reword("evry", "every"), way)
+
+    lamps.accept(SENTENCE)
+    lamps.accept(f"Excludes the lamps that are lit. {SENTENCE}")
+
+    assert lamps.published is None
+
+
+@choose_ways(5)
+def test_a_merge_does_not_make_another_writers_edit_the_authors(lamps, way):
+    lamps.reword("evry", "every")
+    lamps.diverge(lamps.correct, lambda: lamps.change("Includes", "Excludes"), way)
+
+    lamps.accept(SENTENCE)
+
+    assert lamps.published is None
+
+
+def test_a_late_acceptance_shows_the_change_that_it_did_not_quote(lamps):
+    lamps.reword("evry", "every")
+    lamps.change("Includes", "Excludes")
+
+    output = lamps.accept(SENTENCE)
+
+    assert lamps.published is None
+    assert "“Includes the lamps that are lit.” became “Excludes the lamps that are lit.”" in output
+    assert "add --accept 'Excludes the lamps that are lit.'" in output
+
+
+@choose_ways(8)
+def test_a_translation_that_both_branches_only_accepted_stays_published(lamps, way):
+    lamps.diverge(lambda: lamps.reword("evry", "each"), lambda: lamps.reword("evry", "every"), way)
+
+    assert lamps.published == MISTAKE
