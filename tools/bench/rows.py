@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
 from tools.bench import scaled
+from tools.bench.catalog_pages import measure_catalog_pages
 from tools.bench.edits import find_edits
 from tools.bench.large_rest import measure_github, measure_opening, measure_tag_opening
 from tools.bench.measure import BenchError, run
@@ -371,6 +372,7 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "fallback": measure_fallback,
     "guides-behind": measure_guides_behind,
     "own-pages": measure_own_pages,
+    "catalog-pages": measure_catalog_pages,
     "crds": measure_crds,
     "types": measure_types,
     "operations": measure_operations,

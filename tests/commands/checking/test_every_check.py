@@ -34,6 +34,7 @@ TESTED_ELSEWHERE = {
     "key-unused",
     "link-excluded",
     "link-unresolved",
+    "markup-added",
     "markup-withheld",
     "mkdocs-config-invalid",
     "model-edited",

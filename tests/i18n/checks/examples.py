@@ -81,9 +81,10 @@ class Example(Record, frozen=True, kw_only=True):
     bad: str
     ui: bool = False
     flags: tuple[str, ...] = ()
+    msgctxt: str = ""
 
     def entry(self, msgstr: str) -> PoEntry:
-        return PoEntry(msgid=self.english, msgstr=msgstr, flags=self.flags, lineno=7)
+        return PoEntry(msgctxt=self.msgctxt, msgid=self.english, msgstr=msgstr, flags=self.flags, lineno=7)
 
 
 def both(check: str, english: str, uk: tuple[str, str], ko: tuple[str, str], **rest: object) -> tuple[Example, Example]:
@@ -269,6 +270,14 @@ EXAMPLES: tuple[Example, ...] = (
         "number-misplaced", "The minimum is 2 and the maximum is 8.",
         ("Максимум — 8, мінімум — 2.", "Мінімум — 8, максимум — 2."),
         ("최댓값은 8이고 최솟값은 2이다.", "최솟값은 8이고 최댓값은 2이다."),
+    ),
+    Example(
+        check="markup-added", locale="uk", msgctxt="page: fees.md", english="Read the [terms](terms.md).",
+        good="Прочитайте [умови](terms.md).", bad="Прочитайте [умови](umovy.md).",
+    ),
+    Example(
+        check="markup-added", locale="ko", msgctxt="page: fees.md", english="Read the [terms](terms.md).",
+        good="[약관](terms.md)을 읽는다.", bad="[약관](terms.md){ onclick=a }을 읽는다.",
     ),
     *both(
         "markup-raw", "Read the **guide** first.",

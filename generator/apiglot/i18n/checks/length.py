@@ -8,11 +8,13 @@ applies.
 import math
 import re
 from collections.abc import Iterable, Iterator
+from functools import cached_property
 from statistics import median
 from typing import NamedTuple
+from zlib import crc32
 
 from apiglot.i18n.checks.hits import Hit, hit
-from apiglot.i18n.checks.pair import Pair
+from apiglot.i18n.checks.pair import PagePair, Pair
 from apiglot.text.inline import MASK
 
 _SCRIPT_WEIGHTS = (
@@ -36,6 +38,8 @@ _DEFAULT_FACTOR = 1.9
 """How many times longer or shorter than usual a translation may be, in a band with too few samples."""
 _MIN_FACTOR = 1.3
 """The factor that is accepted however uniform the samples are."""
+_STEP = 0.05
+_MAX_PAGE_SAMPLES = 200
 _MAX_DEVIATIONS = 6
 """Median absolute deviations, which is about four standard deviations."""
 
@@ -61,6 +65,9 @@ class _Range(NamedTuple):
     center: float
     spread: float
 
+    def round(self) -> _Range:
+        return _Range(round(self.center / _STEP) * _STEP, math.ceil(self.spread / _STEP) * _STEP)
+
 
 class LengthLimits:
     """The usual ratio of translated to source length in one locale, and the accepted spread around it."""
@@ -68,7 +75,7 @@ class LengthLimits:
     def __init__(self, pairs: Iterable[Pair] = ()) -> None:
         """Learn from translations. Medians keep the faulty ones from widening the limits."""
         samples: dict[int, list[float]] = {}
-        for pair in pairs:
+        for pair in _select_samples(pairs):
             if band := _find_band(pair):
                 samples.setdefault(band, []).append(_log_ratio(pair))
         self._limits: dict[int, _Range] = {}
@@ -86,6 +93,19 @@ class LengthLimits:
         """The usual length of a translation, relative to its source."""
         return math.exp(self._default.center)
 
+    @cached_property
+    def rounded(self) -> LengthLimits:
+        """These limits in steps of about 5%, so that an edit of one translation rarely changes them."""
+        rounded = LengthLimits()
+        rounded._limits = {band: limits.round() for band, limits in self._limits.items()}
+        rounded._default = self._default.round()
+        return rounded
+
+    @cached_property
+    def description(self) -> str:
+        """The limits as part of a cache key."""
+        return repr((sorted(self._limits.items()), self._default))
+
     def check(self, pair: Pair) -> Iterator[Hit]:
         """Report a translation that is outside the limits."""
         if band := _find_band(pair):
@@ -93,6 +113,18 @@ class LengthLimits:
             deviation = _log_ratio(pair) - center
             if abs(deviation) > spread:
                 yield hit("length-unusual", percent=round(100 * math.exp(deviation)))
+
+
+def _select_samples(pairs: Iterable[Pair]) -> Iterator[Pair]:
+    """Yield the pairs, but only some of the long blocks of hand-written pages, which are slow to parse."""
+    blocks = []
+    for pair in pairs:
+        if not isinstance(pair, PagePair):
+            yield pair
+        elif len(pair.entry.msgid) >= min(_BANDS):
+            blocks.append(pair)
+    # A checksum draws from all pages, and draws nearly the same blocks after an edit.
+    yield from sorted(blocks, key=lambda pair: crc32(pair.entry.msgid.encode(errors="replace")))[:_MAX_PAGE_SAMPLES]
 
 
 def _find_band(pair: Pair) -> int:

@@ -4,6 +4,7 @@ An entry becomes one `Pair` of texts for each plural form. Each check yields `Hi
 the file and the line, which makes them `Finding`s. `recall` is the cache of hits; see reuse.py.
 """
 
+import re
 from collections import Counter
 from collections.abc import Container, Iterable, Iterator
 from functools import lru_cache
@@ -22,7 +23,7 @@ from apiglot.i18n.checks.hits import Hit, format_excerpt, hit
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.meaning.sentences import align_pair
 from apiglot.i18n.checks.opening import drop_unrepeated_opening
-from apiglot.i18n.checks.pair import Pair
+from apiglot.i18n.checks.pair import PagePair, Pair
 from apiglot.i18n.checks.placeholders import check_glossary_grammar
 from apiglot.i18n.checks.reuse import Hits, Recall, check_anew, list_pair_inputs
 from apiglot.i18n.checks.terms import check_unlisted_terms
@@ -224,9 +225,12 @@ def _check_pair(pair: Pair, context: CheckContext, limits: LengthLimits, recall:
     if is_unsegmented(pair.entry.key):
         yield from _check_unsegmented(pair.entry, context, limits, recall)
         return
-    if is_page_text(pair.entry.key):
-        yield from _check_page_markup(pair.entry)
-    if is_page_text(pair.entry.key) or (pair.entry.msgid in context.commonmark and not pair.ui):
+    if isinstance(pair, PagePair):
+        # Guides have so many blocks that even aligning their sentences for the cache key would be slow.
+        inputs = (replace(pair.entry, lineno=0), limits.rounded.description)
+        yield from recall(inputs, lambda: tuple(_check_page_block(pair, context, limits.rounded)))
+        return
+    if pair.entry.msgid in context.commonmark and not pair.ui:
         pair = Pair(pair.entry, is_markdown=True)
     if _has_english_source(pair, context):
         yield from _run_checks(pair, drop_unrepeated_opening(pair, context), context, limits, recall)
@@ -235,11 +239,23 @@ def _check_pair(pair: Pair, context: CheckContext, limits: LengthLimits, recall:
         yield from (problem for problem in hits if not CHECKS[problem.check].needs_english)
 
 
-def _check_page_markup(entry: PoEntry) -> Iterator[Hit]:
+def _check_page_block(pair: Pair, context: CheckContext, limits: LengthLimits) -> Iterator[Hit]:
     from apiglot.text.translated.page_markup import find_markup_difference  # noqa: PLC0415 - few projects need it
 
-    if difference := find_markup_difference(entry.msgstr, entry.msgid):
+    if difference := find_markup_difference(pair.entry.msgstr, pair.entry.msgid):
         yield hit("markup-added", what=difference)
+    if context.errors_only and not context.raised and not _may_have_error(pair.entry):
+        return
+    for problem in _run_checks(pair, pair, context, limits, check_anew):
+        if not CHECKS[problem.check].needs_english or _has_english_source(pair, context):
+            yield problem
+
+
+def _may_have_error(block: PoEntry) -> bool:
+    """Return whether a block of a page needs parsing for a build: an error is another number, code span or line end."""
+    if re.search(r"\d", block.msgid) or "\n" in block.msgstr or "<" in block.msgid:
+        return True
+    return sorted(block.msgid.split("`")[1::2]) != sorted(block.msgstr.split("`")[1::2]) or "``" in block.msgid
 
 
 def _check_unsegmented(entry: PoEntry, context: CheckContext, limits: LengthLimits, recall: Recall) -> Iterator[Hit]:
@@ -276,6 +292,9 @@ def _run_checks(pair: Pair, shortened: Pair, context: CheckContext, limits: Leng
 
 def _split_forms(entry: PoEntry, catalog: Catalog) -> Iterator[Pair]:
     """Pair each plural form with the English that it translates."""
+    if is_page_text(entry.key):
+        yield PagePair(entry)
+        return
     if not entry.msgid_plural:
         yield Pair(entry, ui=catalog.domain == UI)
         return

@@ -143,6 +143,26 @@ class Pair:
         return pair
 
 
+class PagePair(Pair):
+    """A block of a hand-written page. Guides have thousands, so its texts are parsed only if a check reads them."""
+
+    def __init__(self, entry: PoEntry) -> None:
+        self.entry = entry
+        self.key = entry.key
+        self.is_markdown = True
+        self.ui = self.implies_count = self.has_placeholders = False
+
+    @cached_property
+    def source(self) -> MaskedText:  # type: ignore[override]
+        """The msgid."""
+        return mask_source(self.entry.msgid, is_markdown=True)
+
+    @cached_property
+    def translation(self) -> MaskedText:  # type: ignore[override]
+        """The msgstr."""
+        return MaskedText(self.entry.msgstr, read_translation(self.entry.msgstr, self.entry.msgid, is_markdown=True))
+
+
 def apply_edits(text: str, edits: Iterable[tuple[re.Match[str], str]]) -> str:
     """Replace non-overlapping matches, which were found in the masked prose, in the original text."""
     parts = []

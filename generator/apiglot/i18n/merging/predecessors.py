@@ -15,7 +15,7 @@ from apiglot.i18n.extraction.texts import parse_reference
 from apiglot.i18n.merging.block_pairs import collect_words, find_closest, pair_blocks
 from apiglot.i18n.merging.renames import PlacedText, pair_renamed
 from apiglot.i18n.merging.rewordings import pair_rewordings
-from apiglot.i18n.po.entries import MessageKey, PoEntry, is_page_text
+from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey, PoEntry, is_page_text
 
 Blocks = Mapping[str, Mapping[int, MessageKey]]
 """The messages of each description, by its path and then by block number."""
@@ -94,8 +94,15 @@ def _pair_moved_blocks(
 ) -> Iterator[tuple[MessageKey, MessageKey]]:
     """Pair the blocks of hand-written pages that were both edited and moved, within a page or to another."""
     keys = dict.fromkeys(message.key for message in messages if is_page_text(message.key))
-    removed = [entry.key for entry in old if is_page_text(entry.key) and entry.key not in keys]
-    for context, added in groupby((key for key in keys if key not in paired and removed), key=itemgetter(0)):
+    if all(key in paired for key in keys):
+        return
+    contexts = {context for context, _ in keys}
+    entries = [entry for entry in old if is_page_text(entry.key) and entry.msgctxt != PAGE_TEXT]
+    # A page that is gone may be withheld, so its wording passes on only if some of its texts have moved as they are.
+    # moved_pages.py has given those their new msgctxt, but they still have their old references.
+    continued = {tuple(_list_places([entry])) for entry in entries if entry.msgctxt in contexts}
+    removed = [entry.key for entry in entries if entry.key not in keys and tuple(_list_places([entry])) in continued]
+    for context, added in groupby((key for key in keys if key not in paired), key=itemgetter(0)):
         # Of equal texts, that of the same page wins.
         yield from find_closest(added, sorted(removed, key=lambda key: key[0] != context))
 
@@ -105,7 +112,7 @@ def _list_texts_only_in(blocks: Blocks, other: Blocks) -> list[PlacedText]:
     return [(place, key) for place in blocks if place not in other for key in blocks[place].values()]
 
 
-def _list_places(messages: Iterable[Message]) -> list[str]:
+def _list_places(messages: Iterable[Message | PoEntry]) -> list[str]:
     """Return the distinct paths of the descriptions that have the messages: `Lamp/watts` for `Lamp/watts:2`."""
     places = []
     for message in messages:

@@ -29,6 +29,8 @@ _WRAPPED = re.compile(rb'^msg\S+ ""\n".+(?<!\\n)"$|^(?:msg\S+ )?".+(?<!\\n)"\n".
 """A string that goes on in the next line, but not after a line break of its text: `msgid ""`, then `"The door "`."""
 _PIECE = re.compile(r"[^ \n]*(?:\n| +\n?)|[^ \n]+")
 """A word with the spaces or the line break after it."""
+_MAY_BE_WIDE = re.compile(r"[^\x00-\u10ff]")
+"""Any character from Hangul upwards."""
 _POT_BOOKKEEPING = re.compile(rf'^(?:#\| |"{FORMAT_HEADER[0]}: ).*\n'.encode(), re.MULTILINE)
 """A line of a POT file that describes no message: `#| msgid "The door."`, or the number of the format."""
 
@@ -51,7 +53,7 @@ def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
         return format_po(prepare_entries(catalog, stored=None)).encode()
     old = read_po(existing, catalog.where, catalog.domain, catalog.locale)
     new = prepare_entries(catalog, old, is_wrapped=is_wrapped(existing))
-    if existing == format_po(new).encode() or _is_current(old, new):
+    if _is_canonical(existing, new) or _is_current(old, new):
         return existing
     return "\n".join(format_entries(existing, old, new)).encode()
 
@@ -61,7 +63,7 @@ def _update_archive(existing: bytes | None, catalog: Catalog) -> bytes:
     if existing:
         old = read_po(existing, catalog.where, catalog.domain, catalog.locale).mapped(_drop_comment)
         # A file in canonical form has no numbered lines yet, and no other tool's layout to keep.
-        if _is_current(old, catalog) and existing != format_po(old).encode():
+        if _is_current(old, catalog) and not _is_canonical(existing, old):
             return existing
         header, *texts = format_entries(existing, old, catalog.mapped(_drop_comment))
     else:
@@ -75,9 +77,22 @@ def _drop_comment(entry: PoEntry) -> PoEntry:
     return replace(entry, comment="")
 
 
+def _is_canonical(content: bytes, catalog: Catalog) -> bool:
+    """Return whether a file is the `format_po` of a catalog. The first difference spares formatting the rest."""
+    position = 0
+    for entry in (header_entry(catalog), *catalog.entries):
+        text = (f"\n{format_entry(entry)}" if position else format_entry(entry)).encode()
+        if not content.startswith(text, position):
+            return False
+        position += len(text)
+    return position == len(content)
+
+
 def _is_current(old: Catalog, new: Catalog) -> bool:
     has_same_head = old.notes == new.notes and read_format(old) == read_format(new) and not _needs_new_header(old)
-    return has_same_head and set(map(_content_key, old.entries)) == set(map(_content_key, new.entries))
+    if not has_same_head or {entry.key for entry in old.entries} != {entry.key for entry in new.entries}:
+        return False
+    return set(map(_content_key, old.entries)) == set(map(_content_key, new.entries))
 
 
 def format_entries(existing: bytes, old: Catalog, new: Catalog) -> list[str]:
@@ -93,7 +108,7 @@ def format_entries(existing: bytes, old: Catalog, new: Catalog) -> list[str]:
 
 def _learn_layout(existing: bytes, old: Catalog) -> tuple[dict[_Content, str], Callable[[str, str], list[str]]]:
     """Return the text of a file's entries by their content, and a function that wraps a string as the file does."""
-    if existing == format_po(old).encode():
+    if _is_canonical(existing, old):
         # No other tool has saved the file, so there is nothing to keep.
         return {}, format_string
     text = existing.decode("utf-8-sig").replace("\r\n", "\n")
@@ -192,6 +207,9 @@ class Wrapping:
 
 
 def _parse_string(quoted: str) -> str:
+    content = quoted[1:-1]
+    if '"' not in content and "\\" not in content:
+        return content  # Most strings are one line without an escape, and the parser is slow to start.
     try:
         return parse_entries(f'msgid {quoted}\nmsgstr ""\n', "")[0].msgid
     except CatalogError:
@@ -224,5 +242,7 @@ def _width(text: str) -> int:
     """Return the columns that a text takes. A wide East Asian character takes two."""
     if text.isascii():
         return len(text)
-    wide = [character for character in text if unicodedata.east_asian_width(character) in {"W", "F"}]
+    wide = [
+        character for character in _MAY_BE_WIDE.findall(text) if unicodedata.east_asian_width(character) in {"W", "F"}
+    ]
     return len(text) + len(wide)

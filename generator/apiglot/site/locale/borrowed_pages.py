@@ -141,7 +141,7 @@ class BorrowedPages:
             is_marked = page.file.src_uri in self._with_source_title
             html = f"<h1>{self._wrap_title(str(page.title)) if is_marked else page.title}</h1>\n{html}"
         page.content = self._notices.add_page_notice(html, translated.notice) if translated.notice else html
-        self._mark_contents(page.toc, generated, translated.anchors)
+        self._mark_contents(page.toc, generated, translated.translated_anchors)
 
     def _mark_opening(self, html: str) -> str:
         """Mark the first text of a page that has a generated part. Translated links to downloads follow its title."""

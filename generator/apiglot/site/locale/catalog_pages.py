@@ -94,7 +94,8 @@ class CatalogPages:
             notice="" if self._folders.locale == PSEUDO_LOCALE else self._notices.describe_written_page(coverage),
             is_mostly_untranslated=coverage.is_mostly_english,
             has_title=self._has_translated_title(page, meta_texts, headings[:1], translated_starts),
-            anchors=tuple(anchor for start, anchor in anchors.items() if start in translated_starts),
+            anchors=tuple(anchors.values()),
+            translated_anchors=tuple(anchor for start, anchor in anchors.items() if start in translated_starts),
         )
         for name, text in meta_texts.items():
             if self._is_translated(text):

@@ -19,7 +19,8 @@ class PageTranslation(Record, frozen=True, kw_only=True):
     has_title: bool
     """Whether the title that the page gives itself is translated."""
     anchors: tuple[str, ...]
-    """Those of the translated headings."""
+    """Those of all headings."""
+    translated_anchors: tuple[str, ...]
 
 
 def get_translation(page: Page) -> PageTranslation | None:

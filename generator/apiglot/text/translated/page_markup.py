@@ -13,9 +13,11 @@ from typing import NamedTuple
 
 from apiglot.text.page_msgids import CODE_SPAN
 
+_MAY_HAVE_MARKUP = re.compile(r"[][{}<]")
 _DIRECTIVE = re.compile(r"\{\{.*?\}\}|\{[{%#!*]|[%#]\}|8<")
 """What mkdocs-macros and the extensions for includes read before Markdown does, and so also inside code."""
 _TOKEN = re.compile(
+    r"(?=[][\\`{!<])(?:"  # This spares trying each alternative at each letter.
     r"(?P<escape>\\[\\`*_{}\[\]()>#+.!|-])"
     rf"|{CODE_SPAN}"
     r"|(?P<macro>\{\{.*?\}\})"
@@ -26,7 +28,7 @@ _TOKEN = re.compile(
     r"|(?P<closing>\])"
     r"|(?P<tag><[A-Za-z/!?][^<>]*>|<[^\s<>@]+@[^\s<>]+>)"  # `<kbd>`, `<https://a.org>` or `<2@a.org>`
     r"|(?P<attributes>(?<=[)\]}*_`>:=^~+$])\{[^{}]*\})"  # `{ .button }`, directly after an inline element.
-    r"|(?P<stray>[`{\\]|<(?=[A-Za-z/!?]))"
+    r"|(?P<stray>[`{\\]|<(?=[A-Za-z/!?])))"
 )
 _WORDS = r"""(?:"[^"<>`\[\]{}\\]*"|'[^'"<>`\[\]{}\\]*')"""
 """Quoted text without a sign that Markdown would read."""
@@ -57,6 +59,8 @@ def join_lines(translation: str) -> str:
 
 def find_markup_difference(translation: str, msgid: str) -> str:
     """Return why a page cannot show a translation, such as `has “<b>”, which the source text lacks`, or ""."""
+    if not _MAY_HAVE_MARKUP.search(translation + msgid):
+        return ""
     text = join_lines(translation)
     directives, source_directives = set(_DIRECTIVE.findall(text)), set(_DIRECTIVE.findall(msgid))
     markup, source = _read_markup(text), _read_markup(msgid)

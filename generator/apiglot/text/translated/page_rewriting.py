@@ -25,6 +25,8 @@ _BRACKET = re.compile(rf"\\.|{CODE_SPAN}|\{{\{{.*?\}}\}}|(?P<sign>[\[\]])")
 """Captures a bracket that could end the text of a link."""
 _FINAL_HASH = re.compile(r"(?<!\\)#\Z")
 """The end of `Client für C#`, which would be the closing mark of a heading."""
+_LOOSE_UNDERSCORE = re.compile(r"(?<![^\W_])_")
+"""Finds one in `the-__init__-method`, where Markdown would see emphasis before it reads the attribute list."""
 _HAS_ID = re.compile(r"[{: ](?:#|id=)")
 """The id in `{ #fees }` or `{: id=fees }`."""
 
@@ -77,6 +79,8 @@ def _format_attributes(attributes: str, anchor: str) -> str:
     """Return the attribute list of a heading, after a space. An id that the author wrote stays."""
     if not anchor or _HAS_ID.search(attributes):
         return f" {attributes}".rstrip()
+    if _LOOSE_UNDERSCORE.search(anchor):
+        anchor = anchor.replace("_", r"\_")
     others = attributes.strip("{:} ")
     # Without the space, mkdocs-macros would read `{#` as the start of a comment.
     return f" {{ #{anchor} {others} }}" if others else f" {{ #{anchor} }}"
