@@ -7,6 +7,7 @@
     rest/             operations
     rules.py          loads the rules; change.py, pages.py and notices.py have the records of the results
     naming.py         gives places the names that pages show, and wording.py spells types
+    labels.py         takes apart the label of a change to operations, for reports, pages and the release filter
     verdicts/         corrects a rule's verdict for its context, and applies the project's settings
     counterexamples/  looks for proof of a breaking change
     unreleased.py     finds the changes to fields, versions and operations that are not yet released

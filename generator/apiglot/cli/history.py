@@ -6,6 +6,16 @@ from apiglot.cli.context import Run, print_to_stderr
 from apiglot.output import format_count
 
 
+def _show_rewording(run: Run, old: str, new: str) -> None:
+    """Print the sentences that differ, as the report of `diff` does."""
+    from apiglot.changes.passages import trim_to_sentences
+    from apiglot.changes.reports.excerpts import excerpt_edits
+
+    for sign, text in zip("-+", excerpt_edits(*trim_to_sentences(old, new)), strict=True):
+        if text:
+            run.info(f"    {sign} {text}")
+
+
 @click.command()
 @click.argument("tags", metavar="[TAG|DOCUMENT]...", nargs=-1)
 @click.option("--match", metavar="GLOB", help="Use only the version tags that match, such as 'v*.0'.")
@@ -37,10 +47,11 @@ def history(run: Run, tags: tuple[str, ...], match: str | None) -> None:
             run.info(f"review: {release.name} made these fields optional, but your hand-written files require them:")
             for label in labels:
                 run.info(f"  {label}")
-        if labels := result.reworded.get(release.name):
+        if rewordings := result.reworded.get(release.name):
             run.info(f"review: {release.name} changed the source descriptions of these hand-written parts:")
-            for label in labels:
+            for label, texts in rewordings.items():
                 run.info(f"  {label}")
+                _show_rewording(run, *texts)
     if result.unchecked:
         names = ", ".join(result.unchecked)
         print_to_stderr(f"warning: breaking changes of {names} may not be marked; `apiglot diff` says why")

@@ -77,7 +77,7 @@ def list_written_files(project: ProjectState) -> list[WrittenFile]:
     """Return the files that can have hand-written kinds, types, operations or parameters."""
     api = project.imported
     contents: dict[str, Content] = {stem: page for stem, page in Stems(api).pages(api) if not page.source}
-    contents["parameters"] = ParametersFile(parameters=_list_own_parameters(project))
+    contents["parameters"] = ParametersFile(parameters=list_own_parameters(project))
     # After an import of format 1, an operation without a source need not be hand-written.
     if not api.may_have_first_import:
         operations = tuple(operation for operation in api.standalone_operations if not operation.source)
@@ -91,7 +91,7 @@ def list_written_files(project: ProjectState) -> list[WrittenFile]:
     return files
 
 
-def _list_own_parameters(project: ProjectState) -> tuple[Parameter, ...]:
+def list_own_parameters(project: ProjectState) -> tuple[Parameter, ...]:
     """Return the parameters that no import wrote. Imported operations can use them too."""
     try:
         baseline = parse_baseline(project.model_files.get(BASELINE_FILE), where=BASELINE_FILE)
