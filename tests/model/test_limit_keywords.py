@@ -17,6 +17,7 @@ from apiglot.model.api import Keywords
 from apiglot.model.types import Json
 from apiglot.schema import conversion, raw_keywords
 from apiglot.sources.schemas.keywords import READERS
+from apiglot.workspace.release_filter import items
 from apiglot.writers.schemas import keywords as published
 
 LIMITS = {
@@ -62,6 +63,7 @@ def test_a_limit_is_in_every_list(attribute):
         "schema/raw_keywords.py": keyword in raw_keywords._PLAIN_KEYWORDS,
         "document/rest/maps.py": limited == "object" or keyword in maps._CONSTRAINTS,
         "document/rest/bodies/raw_parts.py": limited == "object" or keyword in raw_parts._LIMITS,
+        "workspace/release_filter/items.py": attribute in {*items._LIMIT_KEYS, *items._NAME_KEYS},
     }
 
     assert [] == [file for file, has_it in is_listed.items() if not has_it]
