@@ -299,6 +299,27 @@ def test_a_link_opens_its_field_although_its_filter_is_in_another_language(opene
     expect(arrived(page, AUDIENCE).locator("> .text")).to_be_in_viewport()
 
 
+def test_an_entry_of_what_changed_has_a_permalink_and_stays_in_another_language(tabs, tmp_path):
+    for name, count in (("old.json", 1), ("new.json", 60)):
+        fields = {f"field{number}": {"type": "string"} for number in range(count)}
+        (tmp_path / name).write_text(json.dumps(crd_data({"properties": {"spec": {"properties": fields}}})))
+    project = tmp_path / "project"
+    invoke("init", project, tmp_path / "new.json", "--locales", "en,uk")
+    invoke("--project", project, "diff", tmp_path / "old.json", "--api-only", "--record", "2.0")
+    invoke("--project", project, "build")
+
+    with serving(project / "site") as address, tabs.lent(address, viewport=PHONE) as tab:
+        page = tab.open("en/reference/changes/")
+        anchor = page.locator(".change").nth(30).get_attribute("id")
+        assert find(page, anchor).locator(".headerlink").get_attribute("href").endswith(f"#{anchor}")
+        top = scroll_to(find(page, anchor), 70)
+
+        switch_language(page, "uk")
+
+        expect_at(find(page, anchor), top)
+        assert page.url.endswith(f"#{anchor}")
+
+
 def test_another_language_has_the_same_folds_open(opened):
     page = opened().open(f"uk/{DRIVER}")
     term = find(page, "list-query-labelSelector")

@@ -156,7 +156,7 @@ def test_each_part_of_an_operation_links_to_its_row_under_a_readable_label(top):
     assert list_links(top) == {
         "limit (query, GET /carts)": "get-carts-query-limit",
         "X-Trace (header, GET /carts)": "get-carts-header-X-Trace",
-        "GET /carts response 200 header etag": "get-carts-response-200-header-ETag",
+        "ETag (Headers of response 200, GET /carts)": "get-carts-response-200-header-ETag",
         "GET /carts": "get-carts-response-404",
     }
     assert read_page(top).count("Нове.") == 2
@@ -187,6 +187,50 @@ def test_a_copy_of_the_released_template_prints_no_empty_heading_for_a_reworded_
 
     assert re.search(r"### .*Order.*\n\n- (`1`|<code>1</code>) description change\n", page)
     assert "<del>characters.</del> <ins>bytes.</ins>" in page
+
+
+@pytest.mark.parametrize("is_copied", [False, True], ids=["built-in", "copied"])
+def test_the_heading_of_an_inline_type_leaves_its_anchor_in_every_output(top, is_copied):
+    def api(*names):
+        schema = {"properties": {name: {"type": "string"} for name in names}}
+        response = {"description": "OK", "content": {"application/json": {"schema": schema}}}
+        return format_api({"/carts": {"operationId": "list", "responses": {"200": response}}})
+
+    record(top, api("id"), api("id", "note"))
+    for template in ("parts/release.md.j2", "formats/shared.md.j2") if is_copied else ():
+        write(top, {f"templates/{template}": read_file(f"0.24.0/templates/{template}")})
+    pages = [read_page(top, "en")]
+    for form in ("markdown", "hugo"):
+        run_apiglot("generate", "--format", form, "--output", form + "/{locale}")
+        pages.append((top / form / "en/changes.md").read_text(encoding="utf-8"))
+
+    for page in pages:
+        assert re.search(r'id="release-1.1-operations.list.response.200"></\w+>\n\n(<a .*\n\n)?### Operations', page)
+        assert "note (Response 200, GET /carts)" in page
+
+
+def test_entries_have_the_same_anchors_in_every_language_and_in_exports(top):
+    record(top, with_note(OLD_NOTE), with_note(NEW_NOTE, maxLength=200), TRANSLATIONS)
+    run_apiglot("generate", "--format", "markdown", "--output", "out/{locale}")
+    pages = [read_page(top, "en"), read_page(top), (top / "out/uk/changes.md").read_text(encoding="utf-8")]
+
+    english, ukrainian, exported = (re.findall(r"release-1\.1-[0-9a-f]{8}", page) for page in pages)
+
+    assert 2 == len(set(english))
+    assert english == ukrainian == exported
+    assert ["Зміна в оригіналі: " in page for page in pages] == [False, True, True]
+
+
+@pytest.mark.parametrize("has_legend", [True, False])
+def test_the_page_links_to_the_legend_even_if_an_override_leaves_that_out(top, has_legend):
+    record(top, with_note(OLD_NOTE), with_note(NEW_NOTE))
+    if not has_legend:
+        write(top, {"templates/parts/legend.md.j2": "{% macro legend(md, rows) %}{% endmacro %}"})
+
+    assert "[Badge legend](index.md#Badges)" in read_page(top, "en")
+    index = (top / "docs/en/reference/index.md").read_text(encoding="utf-8")
+    assert 1 == index.count("{#Badges}") + index.count('id="Badges"')
+    assert has_legend == ("Check yours before you upgrade." in index)
 
 
 def test_an_entry_follows_its_operation_when_a_path_variable_is_renamed(top):

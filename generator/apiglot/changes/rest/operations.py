@@ -36,7 +36,7 @@ from apiglot.changes.schemas.structure import FIELD, SchemaComparer
 from apiglot.changes.shared_changes import assign_operations
 from apiglot.changes.tables import Comparison, compare_records, flag_row, value_row
 from apiglot.model.api import Body, Field, Keywords, Operation, Parameter, Response
-from apiglot.model.types import AnyType, Array, Map, Object, OneOf, Type, unquote_scalar
+from apiglot.model.types import AnyType, Array, Map, Object, OneOf, Scalar, Type, unquote_scalar
 
 _Input = Parameter | Body | Field
 
@@ -311,7 +311,10 @@ def _compare_serialization(base: Parameter, revision: Parameter, location: Locat
     old_style, _ = base.serialization
     new_style, _ = revision.serialization
     is_identical = base.serialization == revision.serialization
-    is_equivalent = is_identical or (old_style == new_style and not _can_explode(location.context.old, old_style))
+    was_collection = _can_explode(location.context.old, old_style)
+    # `explode` has no effect on a list that became a single value, and `type-changed` already reports that.
+    is_moot = old_style == new_style and was_collection and isinstance(location.context.new.type, Scalar)
+    is_equivalent = is_identical or is_moot or (old_style == new_style and not was_collection)
     change = location.create_change(
         "serialization-changed",
         _format_serialization(base),
@@ -319,7 +322,7 @@ def _compare_serialization(base: Parameter, revision: Parameter, location: Locat
         adjustment="equivalent" if is_equivalent else "",
     )
     # Stating a default changes nothing, but a row that yields nothing would be reported as `unclassified`.
-    yield replace(change, level="hidden") if is_identical else change
+    yield replace(change, level="hidden") if is_identical or is_moot else change
 
 
 def _can_explode(schema: SchemaNode, style: str) -> bool:

@@ -18,13 +18,22 @@ from apiglot.document.nodes import (
 )
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 
+LEGEND_ANCHOR = "Badges"
+_CHANGE_BADGES = (
+    ("breaking", phrases.CHANGE_BREAKS, phrases.CHANGE_BREAKS_MEANING),
+    ("may-break", phrases.CHANGE_MAY_BREAK, phrases.CHANGE_MAY_BREAK_MEANING),
+)
 
-def build_legend(nodes: Iterable[Page | Partial], *, is_kubernetes: bool) -> tuple[LegendRow, ...]:
+
+def build_legend(
+    nodes: Iterable[Page | Partial], *, is_kubernetes: bool, has_releases: bool = False
+) -> tuple[LegendRow, ...]:
     """Return a row for every type of badge, and mark the rows of the badges that the nodes show.
 
     Args:
         nodes: The pages and partials of the reference.
         is_kubernetes: Whether the API has built-in kinds. The alpha version of a CRD is served like any other.
+        has_releases: Whether the site has a page of changes, whose badges then follow the others.
     """
     on_pages: set[str] = set()
     in_trees: set[str] = set()
@@ -43,6 +52,9 @@ def build_legend(nodes: Iterable[Page | Partial], *, is_kubernetes: bool) -> tup
         meaning = phrases.CUSTOM_ALPHA_MEANING if name == "alpha" and not is_kubernetes else badge_type.meaning
         badge = Badge(id=name, label=label, warning=badge_type.is_warning)
         rows.append(LegendRow(badge=badge, meaning=meaning, is_used=name in used, is_tree_only=name in tree_only))
+    if has_releases:
+        for name, label, meaning in _CHANGE_BADGES:
+            rows.append(LegendRow(badge=Badge(id=name, label=label, warning=True), meaning=meaning))
     return tuple(rows)
 
 

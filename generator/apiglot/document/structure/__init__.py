@@ -10,5 +10,6 @@ shared_parameters.py  the page of the query parameters that operations share
 home.py        the content of the home page
 releases.py    the page of changes. Releases are recorded in the model, so that it builds without git history
 release_entries.py  its entries; release_places.py finds their links, and release_labels.py has labels that badges share
+release_types.py    the old and the new type in an entry; release_inline_types.py names the operation of an inline type
 redirects.py   former URLs; forwarding.py replaces the pages of another generator
 """

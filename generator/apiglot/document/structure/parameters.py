@@ -123,6 +123,7 @@ class ParameterEntries:
             type=self._sitemap.speller.type_text(parameter.type, is_rest=is_rest),
             required=phrases.REQUIRED_PARAMETER if parameter.required else None,
             details=details,
+            location=parameter.location,
         )
 
 

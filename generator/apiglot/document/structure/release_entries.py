@@ -10,27 +10,26 @@ from difflib import SequenceMatcher
 
 from msgspec.structs import replace
 
+from apiglot.changes.labels import Label, parse_label
 from apiglot.changes.passages import shorten_entry
+from apiglot.changes.reports.excerpts import excerpt_values
 from apiglot.changes.rules import get_rule
 from apiglot.changes.shared_changes import WHOLE_OPERATION
-from apiglot.changes.wording import format_name
+from apiglot.changes.wording import TYPE_RULES, format_name, is_in_alternative
 from apiglot.document import phrases
-from apiglot.document.nodes import ChangeRow, Link, Phrase, TextChange, TextPart, TypeText, TypeWord
-from apiglot.document.structure.release_labels import INLINE_TYPE, LEVELS, MARKS, only_documents_requirement
-from apiglot.document.structure.release_places import PARAMETER_LOCATIONS, Places, split_label
-from apiglot.document.structure.sitemap import SiteMap
+from apiglot.document.nodes import Badge, ChangeRow, Link, Phrase, TextChange, TextPart, TypeText, TypeWord
+from apiglot.document.structure.release_inline_types import InlineTypes
+from apiglot.document.structure.release_labels import LEVELS, MARKS, only_documents_requirement
+from apiglot.document.structure.release_places import NOWHERE, Place, Places
+from apiglot.document.structure.release_types import ReleaseTypes, quote
+from apiglot.document.type_words import join_words
 from apiglot.model.api import Api, ReleaseChange
-from apiglot.model.types import Ref, parse_type
 from apiglot.text.literals import find_literals, mask_literals
 
 NOTHING = "—"
 """Shown in place of a missing value."""
-_RULES_WITH_TYPES = frozenset({"field-added", "field-removed", "type-changed", "body-added", "body-removed"})
-"""Rules whose values are types."""
 _RULES_WITH_STAGES = frozenset({"field-added", "parameter-added", "operation-added"})
 _STAGE_BADGES = frozenset({"alpha", "beta", "off-by-default"})
-_PART_NAMES = {"consumes": "body", "produces": "response", "security": "", "servers": ""}
-"""What readers see in place of the diff's name for a part of an operation. The sentence names the last two."""
 _UNION = re.compile(r" union (\S+) \(.*\)$")
 """Matches the end of `Profile union type (file (File))`, a choice by the field `type`."""
 _WORD = re.compile(r"\S+")
@@ -39,99 +38,132 @@ _WORD = re.compile(r"\S+")
 class ReleaseEntries:
     """Builds the entries of the page of changes, with links to their `places`."""
 
-    def __init__(self, api: Api, sitemap: SiteMap, places: Places) -> None:
-        self._sitemap = sitemap
+    def __init__(self, api: Api, types: ReleaseTypes, places: Places) -> None:
+        self._types = types
+        self._inline_types = InlineTypes(api)
         self._places = places
         self._definitions = {definition.name: definition for definition in api.definitions()}
+        # The diff names a response's header in lower case, because fingerprints must not depend on its spelling.
+        self._headers: dict[str, str] = {}
+        for operation in api.operations():
+            for response in operation.responses:
+                self._headers |= {header.name.lower(): header.name for header in response.headers}
 
-    def build_row(self, change: ReleaseChange, *, shows_stage: bool) -> ChangeRow:
-        """Return the entry of a change that is not to a text. `shows_stage` adds today's stage to a new part."""
+    def build_row(self, change: ReleaseChange, anchor: str, *, is_current: bool) -> ChangeRow:
+        """Return the entry of a change that is not to a text. `is_current` says that the pages show its release."""
         sentence = get_rule(change.rule).text(change.variant)
         level = LEVELS.get(change.level)
         if only_documents_requirement(change):
             sentence, level = MARKS[change.rule].msgid, None
 
-        label = self._format_label(change)
-        values = {"label": label, "type": label, "base": change.base, "revision": change.revision}
-        spelled: dict[str, TypeText] = {}
-        if change.rule in _RULES_WITH_TYPES:
-            spelled["base"], spelled["revision"] = self._format_types(change)
-        if operations := _count_operations(change):
-            spelled["label"] = _spell(operations)
-        values.update((name, str(text)) for name, text in spelled.items())
-        filled = {}
-        for name, value in values.items():
-            if "{" + name + "}" in sentence:
-                filled[name] = value or NOTHING
+        base, revision, suffix = quote(change.base), quote(change.revision), ""
+        if change.rule in TYPE_RULES:
+            base, revision, own_sentence, suffix = self._types.describe(change)
+            sentence = own_sentence or sentence
+        elif change.rule == "example-changed":
+            base, revision = map(quote, excerpt_values(change.base, change.revision))
+        label = self._format_label(change, suffix)
+        values = {"label": label, "type": label, "base": base, "revision": revision}
+        values = {name: text for name, text in values.items() if "{" + name + "}" in sentence}
 
-        place = self._places.find(change)
-        is_named = "label" in filled or "type" in filled
-        request, _ = split_label(change.label)
+        place = self._find_place(change)
+        is_named = "label" in values or "type" in values
         # A change of the kind itself needs no link, because the heading has one.
-        has_link = (is_named or change.field or request) and not operations
-        link = replace(place.link, text=label) if has_link else None
-        badges = place.badges if shows_stage and change.rule in _RULES_WITH_STAGES else ()
+        has_link = (is_named or change.field or parse_label(change.label).request) and not _count_operations(change)
         return ChangeRow(
-            sentence=Phrase(msgid=sentence).filled(**filled),
+            anchor=anchor,
+            sentence=Phrase(msgid=sentence).filled(**{name: str(text) or NOTHING for name, text in values.items()}),
             level=level,
-            link=link,
+            link=replace(place.link, text=str(label)) if has_link else None,
+            label=label,
             users=_count_users(change),
-            spelled=tuple((name, text) for name, text in spelled.items() if name in filled and text.words),
-            badges=tuple(badge for badge in badges if badge.id in _STAGE_BADGES),
+            spelled=tuple((name, text) for name, text in values.items() if text.words),
+            badges=_select_stage(place, is_current=is_current) if change.rule in _RULES_WITH_STAGES else (),
         )
 
-    def build_text_change(self, change: ReleaseChange) -> TextChange:
-        """Return the entry of a changed description, title, example or deprecation warning."""
-        place = self._places.find(change)
+    def build_text_change(self, change: ReleaseChange, anchor: str) -> TextChange:
+        """Return the entry of a changed description, title or deprecation warning."""
+        place = self._find_place(change)
         sentences = shorten_entry(change)
+        label = self._format_label(change)
         return TextChange(
-            link=replace(place.link, text=self._format_label(change)),
-            operations=_count_operations(change),
+            anchor=anchor,
+            link=replace(place.link, text=str(label)),
+            label=label,
             parts=tuple(word_diff(sentences.base, sentences.revision)),
             new_blocks=self._places.select_new_blocks(place, change),
         )
 
-    def _format_label(self, change: ReleaseChange) -> str:
+    def _find_place(self, change: ReleaseChange) -> Place:
+        if self._inline_types.is_of_other_operation(change) or self._is_in_renumbered_alternative(change):
+            return NOWHERE  # Another type has the recorded name now.
+        return self._places.find(change)
+
+    def _is_in_renumbered_alternative(self, change: ReleaseChange) -> bool:
+        return self._types.is_renumbered(change) and is_in_alternative(change.type)
+
+    def _format_label(self, change: ReleaseChange, suffix: str = "") -> TypeText:
         """Name the place of a change for readers. A release records the name by which the diff knows it."""
+        if operations := _count_operations(change):
+            return _spell(operations)
         if not change.type:
-            return _format_operation_label(change)
-        label = _UNION.sub(r".\1", change.label)
-        owner = self._definitions.get(change.type)
-        is_titled_alternative = owner and owner.label and label.startswith(owner.short_name)
-        if owner and is_titled_alternative:
-            return owner.label + label.removeprefix(owner.short_name)
-        return label
+            return self._format_part(parse_label(change.label + suffix, change.rule))
+        label = _UNION.sub(r".\1", change.label) + suffix
+        owner = None if self._is_in_renumbered_alternative(change) else self._definitions.get(change.type)
+        if owner and owner.label and label.startswith(owner.short_name):  # An alternative with a title.
+            label = owner.label + label.removeprefix(owner.short_name)
+        elif not change.kind:
+            label = format_name(label, change.field)
+        if in_operation := self._inline_types.relabel(change, label):
+            return self._format_part(parse_label(in_operation))
+        return quote(label)
 
-    def _format_types(self, change: ReleaseChange) -> tuple[TypeText, TypeText]:
-        """Return the old and the new type. An inline type that is gone is an object, unless both would then be one."""
-        inline = Ref(f"{change.type}.{change.field}")
-        if inline.name not in self._definitions:
-            name = re.compile(rf"(?:^|(?<=\])){re.escape(str(inline))}$")  # Alone, or after `[]` or `map[string]`.
-            old = self._format_type(name.sub("object", change.base))
-            new = self._format_type(name.sub("object", change.revision))
-            if str(old) != str(new):
-                return old, new
-        old, new = self._format_type(change.base), self._format_type(change.revision)
-        if str(old) == str(new):  # Only a package differs: `v1.Status` and `models.Status`.
-            return _quote(change.base), _quote(change.revision)
-        return old, new
-
-    def _format_type(self, expression: str) -> TypeText:
-        if expression.startswith(INLINE_TYPE) and expression not in self._definitions:
-            return _quote(format_name(expression))
-        has_kinds = bool(self._sitemap.families)
-        try:
-            return self._sitemap.speller.type_text(parse_type(expression), is_rest=not has_kinds)
-        except ValueError:
-            return _quote(expression)
+    def _format_part(self, label: Label) -> TypeText:
+        """Turn `GET /pets query limit` into `limit (query, GET /pets)`, and `body` into `Request body`."""
+        location = _name_location(label)
+        if not label.location:  # A whole operation, or a tag.
+            return quote(label.request or label.part)
+        if not location:  # The sentence names the authentication or the servers.
+            return quote(label.request)
+        name = label.name
+        if label.code and label.location == "header":
+            name = self._headers.get(name, name)
+        if name and label.request:
+            return _spell(f"{name} (", location, f", {label.request})")
+        if name:
+            return _spell(f"{name} (", location, ")")
+        if label.request:
+            return _spell(f"{label.request} (", location, f"){label.suffix}")
+        return _spell(location, label.suffix)
 
 
-def _quote(name: str) -> TypeText:
-    return TypeText(parts=(Link(text=name),))
+def _name_location(label: Label) -> Phrase | str:
+    """Return the title under which an operation's page has a part. A parameter has OpenAPI's word, such as `query`."""
+    if label.is_parameter:
+        return label.location
+    if label.code:
+        title = phrases.RESPONSE_HEADERS if label.location == "header" else phrases.RESPONSE_SAMPLE
+        return title.filled(code=label.code)
+    titles = {"body": phrases.REQUEST_BODY, "consumes": phrases.REQUEST_BODY, "produces": phrases.RESPONSE}
+    return titles.get(label.location, "")
 
 
-def _spell(phrase: Phrase) -> TypeText:
-    return TypeText(parts=(Link(text=str(phrase)),), words=(TypeWord(phrase=phrase, link=Link(text="")),))
+def _spell(*pieces: Phrase | str) -> TypeText:
+    """Return a text of names and of phrases, which each language translates."""
+    words: list[Link | TypeWord] = []
+    for piece in pieces:
+        if isinstance(piece, str):
+            words.append(Link(text=piece))
+        else:
+            words.append(TypeWord(phrase=piece, link=Link(text="")))
+    return TypeText(parts=join_words(words), words=tuple(words))
+
+
+def _select_stage(place: Place, *, is_current: bool) -> tuple[Badge, ...]:
+    """Return the badges of a new part's stage. Pages have today's, and a beta part may have been added as alpha."""
+    badges = tuple(badge for badge in place.badges if badge.id in _STAGE_BADGES)
+    is_still_alpha = any(badge.id == "alpha" for badge in badges)
+    return badges if is_current or is_still_alpha else ()
 
 
 def _count_operations(change: ReleaseChange) -> Phrase | None:
@@ -145,19 +177,6 @@ def _count_users(change: ReleaseChange) -> Phrase | None:
     if change.used_by <= 1 or _count_operations(change):
         return None
     return phrases.USED_BY.filled(count=str(change.used_by))
-
-
-def _format_operation_label(change: ReleaseChange) -> str:
-    """Turn `GET /pets query limit maximum` into `limit (query, GET /pets)`."""
-    request, part = split_label(change.label)
-    if change.rule.startswith("bound-"):
-        part, _, _ = part.rpartition(" ")  # The values of a bound have its keyword.
-    location, _, name = part.partition(" ")
-    if name and location in PARAMETER_LOCATIONS:
-        return f"{name} ({location}, {request})" if request else f"{name} ({location})"
-    start, _, last_word = part.rpartition(" ")
-    words = (request, start, _PART_NAMES.get(last_word, last_word))
-    return " ".join(filter(None, words))
 
 
 def word_diff(base: str, revision: str) -> Iterator[TextPart]:

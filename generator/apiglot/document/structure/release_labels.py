@@ -1,5 +1,11 @@
 """How "What changed" and the badges of other pages label a recorded change."""
 
+import re
+from collections.abc import Sequence
+
+from apiglot.changes.change import LEVELS as SEVERITIES
+from apiglot.changes.labels import parse_label
+from apiglot.changes.rules import TEXT_RULES
 from apiglot.document import phrases
 from apiglot.kubernetes.schema import is_stable_built_in
 from apiglot.model.api import ReleaseChange
@@ -8,6 +14,34 @@ LEVELS = {"error": phrases.CHANGE_BREAKS, "warning": phrases.CHANGE_MAY_BREAK}
 INLINE_TYPE = "operations."
 """Starts the name of a type that an operation defines. The last part of that name says little: `response.200`."""
 MARKS = {"field-became-required": phrases.MARKED_REQUIRED, "field-became-optional": phrases.UNMARKED_REQUIRED}
+WORD_DIFF_RULES = TEXT_RULES - {"example-changed"}
+"""The rules whose entries compare words. An example is a value, which needs its sentence."""
+_BODY_RULES = {"media-type-added": "body-added", "media-type-removed": "body-removed"}
+_PATH_VARIABLE = re.compile(r"\{[^{}]*\}")
+"""Matches `{id}` in `/pets/{id}`."""
+
+
+def mask_variables(request: str) -> str:
+    """Return `GET /pets/{}` for `GET /pets/{id}`. The operation stays the same if a release renames the variable."""
+    return _PATH_VARIABLE.sub("{}", request)
+
+
+def announces_inline_type(change: ReleaseChange) -> bool:
+    """Return whether a record only says that a made-up name came or went. What uses the type has its own entry."""
+    is_inline = change.type.startswith(INLINE_TYPE) or "." in change.label
+    return change.rule.startswith("definition-") and is_inline and change.level not in LEVELS
+
+
+def repeats_body(change: ReleaseChange, changes: Sequence[ReleaseChange]) -> bool:
+    """Return whether a media type came or went with the whole body, whose entry is at least as severe."""
+    if change.rule not in _BODY_RULES:
+        return False
+    label = parse_label(change.label)
+    if not label.request or label.location not in ("consumes", "body"):
+        return False
+    body = (_BODY_RULES[change.rule], label.request)
+    levels = (other.level for other in changes if (other.rule, other.label) == body)
+    return any(SEVERITIES.index(level) <= SEVERITIES.index(change.level) for level in levels)
 
 
 def only_documents_requirement(change: ReleaseChange) -> bool:

@@ -4,11 +4,11 @@ A change to a schema records its type and field. A change to an operation record
 `GET /pets query limit maximum`, whose place is the row of `limit` under that operation.
 """
 
-import re
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain
 from typing import NamedTuple
 
+from apiglot.changes.labels import parse_label
 from apiglot.changes.shared_changes import WHOLE_OPERATION
 from apiglot.document.nodes import (
     Badge,
@@ -24,25 +24,12 @@ from apiglot.document.nodes import (
     SplitPage,
     TagPage,
 )
+from apiglot.document.structure.release_labels import mask_variables
 from apiglot.document.structure.sitemap import SiteMap
 from apiglot.model.api import Api, ReleaseChange
 from apiglot.text.blocks import Block, EnumTable, EnumValue, Item, ListBlock, Paragraph, iter_texts, iter_translatable
 from apiglot.text.commonmark import CommonMark
 from apiglot.text.description import parse_description
-
-PARAMETER_LOCATIONS = ("query", "header", "path", "cookie")
-_PART_WORDS = (*PARAMETER_LOCATIONS, "body", "response", "consumes", "produces", "security", "servers")
-_LABEL = re.compile(rf"(?P<request>[A-Z]+ .+?)(?: (?P<part>(?:{'|'.join(_PART_WORDS)})\b.*))?")
-"""Matches `GET /pets` and `GET /pets query limit`. The name of a webhook, in place of the path, can have spaces."""
-_PATH_VARIABLE = re.compile(r"\{[^{}]*\}")
-"""Matches `{id}` in `/pets/{id}`. The operation stays the same if a later release renames it."""
-
-
-def split_label(label: str) -> tuple[str, str]:
-    """Split `GET /pets query limit` into the request and its part. A shared change has no request."""
-    if match := _LABEL.fullmatch(label):
-        return match["request"], match["part"] or ""
-    return "", label
 
 
 class Place(NamedTuple):
@@ -54,7 +41,7 @@ class Place(NamedTuple):
     badges: tuple[Badge, ...] = ()
 
 
-_NOWHERE = Place(Link(text=""))
+NOWHERE = Place(Link(text=""))
 
 
 class Places:
@@ -94,7 +81,7 @@ class Places:
         """Return the place of a change. For a part that is gone, that is the type or operation that had it."""
         if change.type:
             return self._find_schema(change)
-        request, part = split_label(change.label)
+        request, part, *_ = parse_label(change.label)
         if change.rule == "response-added":
             part = f"response {change.revision}"
         elif change.rule.startswith("body-"):
@@ -105,7 +92,7 @@ class Places:
             return self._find_shared(change, part)
         found = self._find_operation(request)
         if not found:
-            return _NOWHERE
+            return NOWHERE
         return self._find_part(*found, part) or _place_operation(*found)
 
     def select_new_blocks(self, place: Place, change: ReleaseChange) -> tuple[Block, ...]:
@@ -160,9 +147,9 @@ class Places:
         if request in self._operations:
             return self._operations[request]
         if "{" in request:
-            pattern = _PATH_VARIABLE.sub("{}", request)
+            pattern = mask_variables(request)
             for other, found in self._operations.items():
-                if _PATH_VARIABLE.sub("{}", other) == pattern:
+                if mask_variables(other) == pattern:
                     return found
         return None
 
@@ -178,21 +165,19 @@ class Places:
 
     def _iter_parts(self, page: Page, operation: OperationSection) -> Iterator[tuple[str, Place]]:
         """Yield the rows of an operation, each with the diff's name for it, such as `response 200 header etag`."""
-        entries = [entry for group in operation.groups for entry in group.entries]
-        for entry in entries:
-            # Only its anchor says where a row belongs: `list-pets-query-limit`.
-            tail = entry.anchor.removeprefix(f"{operation.anchor}-")
-            location, _, _ = tail.partition("-")
-            if tail == "body":
-                yield "body", self._place(page, entry)
-            elif location in PARAMETER_LOCATIONS:
-                yield f"{location} {entry.name}", self._place(page, entry)
         for response in operation.responses:
             yield f"response {response.code}", Place(_link(page, response.anchor), response.blocks)
-            for entry in entries:
-                anchors = (entry.anchor, *(link.anchor for link in entry.responses))
-                if any(anchor.startswith(f"{response.anchor}-header-") for anchor in anchors):
-                    yield f"response {response.code} header {entry.name.lower()}", self._place(page, entry)
+        for group in operation.groups:
+            has_response_headers = group.of_response and group.role == "parameters"
+            for entry in group.entries:
+                if entry.location == "body":
+                    yield "body", self._place(page, entry)
+                elif entry.location:
+                    yield f"{entry.location} {entry.name}", self._place(page, entry)
+                elif has_response_headers:
+                    for position in group.statuses:
+                        code = operation.responses[position - 1].code  # `statuses` counts from 1.
+                        yield f"response {code} header {entry.name.lower()}", self._place(page, entry)
 
     def _find_shared(self, change: ReleaseChange, part: str) -> Place:
         """Return a place for a change to several operations, which its record does not name.
@@ -201,7 +186,7 @@ class Places:
         provided that all of them changed.
         """
         if not part:
-            return _NOWHERE
+            return NOWHERE
         common = []
         for name, wordings in self._common_parameters.items():
             if _is_within(part, name):
@@ -215,7 +200,7 @@ class Places:
         uses = list(self._iter_uses(part))
         if 0 < len(uses) <= change.used_by:
             return Place(uses[0].link)
-        return _NOWHERE
+        return NOWHERE
 
     def _iter_uses(self, part: str) -> Iterator[Place]:
         for page, operation in self._operations.values():

@@ -23,6 +23,7 @@ from apiglot.document.localize import Document
 from apiglot.document.nodes import (
     Badge,
     ChangeRow,
+    ChangesPage,
     Details,
     Entry,
     GroupRow,
@@ -141,6 +142,7 @@ class CommonMarkPage(PageMarkdown):
         self._section_titles = shorten_section_titles(page, is_compact=document.outline.is_compact)
         sections: tuple[Section, ...] = getattr(page, "sections", ())
         self._name_prefixes = {section.anchor: self.html(section.name_prefix) for section in sections}
+        self._former_anchors = page.former_anchors if isinstance(page, ChangesPage) else {}
 
     def front_matter(self, title: str, blocks: tuple[Block, ...], **more: str) -> str:
         """Format the front matter. Docusaurus counts `<a id>` as an anchor only in a page that it reads as Markdown."""
@@ -458,7 +460,12 @@ class CommonMarkPage(PageMarkdown):
         if self._location.is_shared_file:
             level += 1
         former_title = title.removeprefix(self._name_prefixes.get(anchor, ""))
-        return self._heading(level, title, self.anchor(anchor), former_title)
+        return self._format_former_anchors(anchor) + self._heading(level, title, self.anchor(anchor), former_title)
+
+    def _format_former_anchors(self, anchor: str) -> str:
+        """Format a paragraph with the anchors of the headings that this one stands for, if there are any."""
+        targets = "".join(f'<a id="{self.anchor(name)}"></a>' for name in self._former_anchors.get(anchor, ()))
+        return f"{targets}\n\n" if targets else ""
 
     def _heading(self, level: int, title: str, anchor: str, former_title: str = "") -> str:
         # MyST warns of a skipped level, which a description's own headings may have. So 1, 2, 4 becomes 1, 2, 3.

@@ -61,7 +61,7 @@ class HugoPage(CommonMarkPage):
         *former, current = self.anchors(anchor)
         # Hugo would copy an element inside the heading into the table of contents.
         targets = "".join(f'<div id="{name}"></div>\n\n' for name in former)
-        return f"{targets}{'#' * level} {title} {self.attr(current)}"
+        return f"{self._format_former_anchors(anchor)}{targets}{'#' * level} {title} {self.attr(current)}"
 
     @staticmethod
     def attr(anchor: str = "", *classes: str, **values: str) -> str:

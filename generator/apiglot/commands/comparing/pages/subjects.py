@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Literal, NamedTuple
 
 from apiglot.changes.change import Change, is_at_or_below
+from apiglot.changes.labels import Label, parse_label
 from apiglot.changes.reports.content import has_no_effect
 from apiglot.changes.rules import TEXT_RULES
 from apiglot.changes.shared_changes import get_part
@@ -31,10 +32,6 @@ _EDITS = (
     *("default-", "bound-", "enum-", "pattern-", "field-became-", "parameter-became-"),
 )
 """The prefixes of the rules that never make an entry come or go."""
-_PARAMETER = re.compile(r"(?P<location>path|query|header|cookie) (?P<name>\S+)")
-"""Matches the start of `query limit maximum`."""
-_RESPONSE = re.compile(r"response (?P<code>\w+)(?: header (?P<header>\S+))?")
-"""Matches the start of `response 200 header etag`."""
 # These match what a part adds to the anchor of its operation.
 _RESPONSE_ANCHOR = re.compile(r"-response-(?P<code>\w+)")
 _BODY = re.compile(r"(?:-response-\w+)?-body")
@@ -86,8 +83,8 @@ class Findings:
             _set_status(self._in_operations[request], _find_suffix(change).lower(), status)
             if change.rule.startswith("response-"):  # Responses with the same body share its entry.
                 self._in_operations[request][_RESPONSE_BODIES] = "explained"
-        if change.operations and (parameter := _PARAMETER.match(get_part(change))):
-            self._parameters.add(parameter["name"].removesuffix("[]"))
+        if change.operations and (label := parse_label(get_part(change))).is_parameter:
+            self._parameters.add(_name_row(label))
         if change.rule.startswith("server-"):
             self._servers.add(change.base or change.revision)
 
@@ -234,16 +231,24 @@ def _set_status(statuses: dict[str, Status], key: str, status: Status) -> None:
         statuses[key] = status
 
 
+def _name_row(label: Label) -> str:
+    """Return the parameter or header that has a change: `ids` for `query ids[] maximum`."""
+    name, _, _ = label.name.partition(" ")
+    return name.removesuffix("[]")
+
+
 def _find_suffix(change: Change) -> str:
     """Return what the anchor of a change adds to that of its operation: `-query-limit`, or nothing."""
     part = get_part(change)
     if change.rule in ("response-added", "response-removed"):
         return f"-response-{anchor_id(change.base or change.revision)}"
-    if parameter := _PARAMETER.match(part):
-        return f"-{parameter['location']}-{anchor_id(parameter['name'].removesuffix('[]'))}"
-    if response := _RESPONSE.match(part):
-        header = f"-header-{anchor_id(response['header'])}" if response["header"] else ""
-        return f"-response-{anchor_id(response['code'])}{header}"
+    label = parse_label(part)
+    name = anchor_id(_name_row(label))
+    if label.is_parameter:
+        return f"-{label.location}-{name}"
+    if label.code:
+        header = f"-header-{name}" if label.location == "header" else ""
+        return f"-response-{anchor_id(label.code)}{header}"
     if change.rule.startswith("body-") or is_at_or_below(part, "body"):
         return "-body"
     return f"-{part}" if part in ("consumes", "produces") else ""

@@ -18,6 +18,7 @@ from apiglot.changes.rules import TEXT_RULES
 from apiglot.commands.comparing.pages.passages import Hunk, Passage, Row
 from apiglot.commands.comparing.pages.subjects import Findings, Subject, is_listed, list_subject_names
 from apiglot.document import phrases
+from apiglot.document.fields.legend import LEGEND_ANCHOR
 from apiglot.document.localize import Document
 from apiglot.document.nodes import Page, ParametersPage, ResourcePage
 from apiglot.document.structure.sitemap import EXAMPLE_ANCHOR
@@ -37,7 +38,6 @@ _FOLD_CLASSES = frozenset({"sample", "alternative", "body-fields"})
 _CODE_SAMPLES = Row(anchor="", name="code samples", target="")
 """Stands for the author's code samples of an operation, which have no anchor."""
 _PROSE_RULES = TEXT_RULES - {"example-changed"}
-_LEGEND = "Badges"
 _WORD = re.compile(r"\w+")
 
 _Verdict = Literal["skip", "edit", "moved", "new", "in new"]
@@ -266,7 +266,7 @@ def _is_derived(passage: Passage, pages: list[Page]) -> bool:
     True for a curl command, an "Appears in" list or a generated manifest: when a required field is added, these only
     repeat its finding. False for a description, and for a code sample or a manifest that the author wrote.
     """
-    if passage.section == _LEGEND or not _DERIVED_CLASSES.isdisjoint(passage.classes):
+    if passage.section == LEGEND_ANCHOR or not _DERIVED_CLASSES.isdisjoint(passage.classes):
         return True
     if passage.section == EXAMPLE_ANCHOR:
         examples = [page.example for page in pages if isinstance(page, ResourcePage) and page.example]
