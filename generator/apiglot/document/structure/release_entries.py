@@ -20,7 +20,7 @@ from apiglot.document import phrases
 from apiglot.document.nodes import Badge, ChangeRow, Link, Phrase, TextChange, TextPart, TypeText, TypeWord
 from apiglot.document.structure.release_inline_types import InlineTypes
 from apiglot.document.structure.release_labels import LEVELS, MARKS, only_documents_requirement
-from apiglot.document.structure.release_places import NOWHERE, Place, Places
+from apiglot.document.structure.release_places import NOWHERE, PagePlace, PagePlaces
 from apiglot.document.structure.release_types import ReleaseTypes, quote
 from apiglot.document.type_words import join_words
 from apiglot.model.api import Api, ReleaseChange
@@ -38,7 +38,7 @@ _WORD = re.compile(r"\S+")
 class ReleaseEntries:
     """Builds the entries of the page of changes, with links to their `places`."""
 
-    def __init__(self, api: Api, types: ReleaseTypes, places: Places) -> None:
+    def __init__(self, api: Api, types: ReleaseTypes, places: PagePlaces) -> None:
         self._types = types
         self._inline_types = InlineTypes(api)
         self._places = places
@@ -94,7 +94,7 @@ class ReleaseEntries:
             new_blocks=self._places.select_new_blocks(place, change),
         )
 
-    def _find_place(self, change: ReleaseChange) -> Place:
+    def _find_place(self, change: ReleaseChange) -> PagePlace:
         if self._inline_types.is_of_other_operation(change) or self._is_in_renumbered_alternative(change):
             return NOWHERE  # Another type has the recorded name now.
         return self._places.find(change)
@@ -159,7 +159,7 @@ def _spell(*pieces: Phrase | str) -> TypeText:
     return TypeText(parts=join_words(words), words=tuple(words))
 
 
-def _select_stage(place: Place, *, is_current: bool) -> tuple[Badge, ...]:
+def _select_stage(place: PagePlace, *, is_current: bool) -> tuple[Badge, ...]:
     """Return the badges of a new part's stage. Pages have today's, and a beta part may have been added as alpha."""
     badges = tuple(badge for badge in place.badges if badge.id in _STAGE_BADGES)
     is_still_alpha = any(badge.id == "alpha" for badge in badges)

@@ -32,7 +32,7 @@ from apiglot.text.commonmark import CommonMark
 from apiglot.text.description import parse_description
 
 
-class Place(NamedTuple):
+class PagePlace(NamedTuple):
     """A type, field, operation, parameter, body or response, as its page has it."""
 
     link: Link
@@ -41,10 +41,10 @@ class Place(NamedTuple):
     badges: tuple[Badge, ...] = ()
 
 
-NOWHERE = Place(Link(text=""))
+NOWHERE = PagePlace(Link(text=""))
 
 
-class Places:
+class PagePlaces:
     """An index of the finished pages.
 
     Args:
@@ -61,7 +61,7 @@ class Places:
         self._has_commonmark = any(operation.is_rest for operation in api.standalone_operations)
         self._sections: dict[tuple[str, str], tuple[Page, Section]] = {}
         self._operations: dict[str, tuple[Page, OperationSection]] = {}
-        self._common_parameters: dict[str, list[Place]] = {}
+        self._common_parameters: dict[str, list[PagePlace]] = {}
         for page in pages:
             self._add_page(page)
 
@@ -77,7 +77,7 @@ class Places:
                 entries = [wording.entry for wording in parameter.shared_wordings]
                 self._common_parameters[f"query {entries[0].name}"] = [self._place(page, entry) for entry in entries]
 
-    def find(self, change: ReleaseChange) -> Place:
+    def find(self, change: ReleaseChange) -> PagePlace:
         """Return the place of a change. For a part that is gone, that is the type or operation that had it."""
         if change.type:
             return self._find_schema(change)
@@ -95,7 +95,7 @@ class Places:
             return NOWHERE
         return self._find_part(*found, part) or _place_operation(*found)
 
-    def select_new_blocks(self, place: Place, change: ReleaseChange) -> tuple[Block, ...]:
+    def select_new_blocks(self, place: PagePlace, change: ReleaseChange) -> tuple[Block, ...]:
         """Return the texts that a change brought to a place, and that still equal its record.
 
         Each text is a block of its own, because the rest of its list or table may have been edited later.
@@ -124,14 +124,14 @@ class Places:
             texts.update(iter_texts(parse_description(CommonMark(description)).blocks))
         return texts
 
-    def _find_schema(self, change: ReleaseChange) -> Place:
+    def _find_schema(self, change: ReleaseChange) -> PagePlace:
         link = self._sitemap.link(change.type)
         page, section = self._sections.get((link.src_uri, link.anchor), (None, None))
         if not change.field:
             if not section:
-                return Place(link)
+                return PagePlace(link)
             warning = page.deprecation_warning if isinstance(page, ResourcePage) else ()
-            return Place(link, _list_blocks(section.details) + warning)
+            return PagePlace(link, _list_blocks(section.details) + warning)
 
         if page and section:
             for entry in section.fields:
@@ -140,8 +140,8 @@ class Places:
         # A page can give a field its anchor without a row in the section, as it does for `apiVersion`.
         definition = self._definitions.get(change.type)
         if definition and any(field.name == change.field for field in definition.fields):
-            return Place(self._sitemap.field_link(change.type, change.field, ""))
-        return Place(link)
+            return PagePlace(self._sitemap.field_link(change.type, change.field, ""))
+        return PagePlace(link)
 
     def _find_operation(self, request: str) -> tuple[Page, OperationSection] | None:
         if request in self._operations:
@@ -153,7 +153,7 @@ class Places:
                     return found
         return None
 
-    def _find_part(self, page: Page, operation: OperationSection, part: str) -> Place | None:
+    def _find_part(self, page: Page, operation: OperationSection, part: str) -> PagePlace | None:
         """Return the innermost row that a part names or lies in: that of `ids` for `query ids[] maximum`."""
         if part == "consumes":
             part = "body"
@@ -163,10 +163,10 @@ class Places:
         _, place = max(rows, key=lambda row: len(row[0]))
         return place
 
-    def _iter_parts(self, page: Page, operation: OperationSection) -> Iterator[tuple[str, Place]]:
+    def _iter_parts(self, page: Page, operation: OperationSection) -> Iterator[tuple[str, PagePlace]]:
         """Yield the rows of an operation, each with the diff's name for it, such as `response 200 header etag`."""
         for response in operation.responses:
-            yield f"response {response.code}", Place(_link(page, response.anchor), response.blocks)
+            yield f"response {response.code}", PagePlace(_link(page, response.anchor), response.blocks)
         for group in operation.groups:
             has_response_headers = group.of_response and group.role == "parameters"
             for entry in group.entries:
@@ -179,7 +179,7 @@ class Places:
                         code = operation.responses[position - 1].code  # `statuses` counts from 1.
                         yield f"response {code} header {entry.name.lower()}", self._place(page, entry)
 
-    def _find_shared(self, change: ReleaseChange, part: str) -> Place:
+    def _find_shared(self, change: ReleaseChange, part: str) -> PagePlace:
         """Return a place for a change to several operations, which its record does not name.
 
         That is a place that has the new text, or else the parameter on the common page, or else any use of the part,
@@ -196,31 +196,31 @@ class Places:
                 if self.select_new_blocks(place, change):
                     return place
         if common:
-            return Place(common[0].link)
+            return PagePlace(common[0].link)
         uses = list(self._iter_uses(part))
         if 0 < len(uses) <= change.used_by:
-            return Place(uses[0].link)
+            return PagePlace(uses[0].link)
         return NOWHERE
 
-    def _iter_uses(self, part: str) -> Iterator[Place]:
+    def _iter_uses(self, part: str) -> Iterator[PagePlace]:
         for page, operation in self._operations.values():
             if part == WHOLE_OPERATION:
                 yield _place_operation(page, operation)
             elif place := self._find_part(page, operation, part):
                 yield place
 
-    def _place(self, page: Page, entry: Entry) -> Place:
+    def _place(self, page: Page, entry: Entry) -> PagePlace:
         is_in_partial = entry.partial and not entry.is_open
         details = self._partials[entry.partial] if is_in_partial else entry.details
-        return Place(_link(page, entry.anchor), _list_blocks(details), details.badges)
+        return PagePlace(_link(page, entry.anchor), _list_blocks(details), details.badges)
 
 
 def _is_within(part: str, name: str) -> bool:
     return part == name or part.startswith((f"{name} ", f"{name}[", f"{name}{{", f"{name}."))
 
 
-def _place_operation(page: Page, operation: OperationSection) -> Place:
-    return Place(_link(page, operation.anchor), operation.summary + operation.blocks, operation.badges)
+def _place_operation(page: Page, operation: OperationSection) -> PagePlace:
+    return PagePlace(_link(page, operation.anchor), operation.summary + operation.blocks, operation.badges)
 
 
 def _link(page: Page, anchor: str) -> Link:
