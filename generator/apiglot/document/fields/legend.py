@@ -53,8 +53,8 @@ def build_legend(
         badge = Badge(id=name, label=label, warning=badge_type.is_warning)
         rows.append(LegendRow(badge=badge, meaning=meaning, is_used=name in used, is_tree_only=name in tree_only))
     if has_releases:
-        for name, label, meaning in _CHANGE_BADGES:
-            rows.append(LegendRow(badge=Badge(id=name, label=label, warning=True), meaning=meaning))
+        for level, label, meaning in _CHANGE_BADGES:
+            rows.append(LegendRow(badge=Badge(id=level, label=label, warning=True), meaning=meaning))
     return tuple(rows)
 
 
