@@ -6,6 +6,7 @@ import tomllib
 
 import pytest
 
+from tests.i18n.guides import FEES, make_guides, translate_text, write_translation
 from tests.model.short_forms.lamp import LAMP, PAGE
 from tests.support.command_line import run_apiglot
 from tests.support.paths import ROOT
@@ -51,3 +52,14 @@ def test_a_hand_written_project_loads_no_optional_part(tmp_path):
 
     assert "A lamp lights a room." in (tmp_path / "locales/light.pot").read_text("utf-8")
     assert loaded & (OPTIONAL | IMPORTER) == set()
+
+
+def test_guides_in_a_po_file_load_no_optional_part_even_after_a_harvest(tmp_path):
+    project = make_guides(tmp_path)
+    write_translation(project, translate_text(FEES))
+    run_apiglot("harvest", "--locale", "uk", "docs/uk/guides", cwd=project)
+
+    loaded = list_loaded_modules(project)
+
+    assert "apiglot.workspace.page_texts" in loaded
+    assert loaded & OPTIONAL == set()

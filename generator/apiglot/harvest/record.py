@@ -9,12 +9,11 @@ import re
 from collections.abc import Mapping
 from pathlib import Path
 
-from apiglot.errors import CatalogError
 from apiglot.files.plan import Plan, plan_files, read_files
+from apiglot.i18n.catalogs.records import decode_record
 
 FORMAT = 1
 _HEADER = f"# The pages that `apiglot generate --replace-harvested` may replace. Format {FORMAT}\n"
-_FORMAT = re.compile(r"^# .* Format (\d{1,9})\s*$", re.MULTILINE)
 _LINE = re.compile(r"^([0-9a-f]{32}) +(.*\S)", re.MULTILINE)
 _API_METADATA = re.compile(rb"^api_metadata:\s*\n +\w", re.MULTILINE)
 
@@ -62,15 +61,3 @@ def _record_path(locales_folder: str, locale: str) -> str:
 def _parse_record(content: bytes, where: str) -> dict[str, str]:
     """Skip lines that are no entry, so that the conflict markers of a merge leave the pages of both branches."""
     return dict(_LINE.findall(decode_record(content, where, FORMAT)))
-
-
-def decode_record(content: bytes, where: str, known_format: int) -> str:
-    """Return the text of a record whose first line ends with its format.
-
-    Raises:
-        CatalogError: That format is newer than the known one.
-    """
-    text = content.decode("utf-8-sig", errors="replace")
-    if (header := _FORMAT.search(text)) and int(header[1]) > known_format:
-        raise CatalogError("was written by a newer release; upgrade Apiglot", where=where)
-    return text

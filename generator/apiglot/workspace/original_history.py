@@ -11,6 +11,7 @@ import shlex
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from pathlib import Path
+from typing import NamedTuple
 
 from apiglot.git_process import read_blobs, run_git
 from apiglot.listing.translated_pages import compute_checksum
@@ -23,21 +24,29 @@ _COMMIT = re.compile(r"[0-9a-f]{40,64}")
 _SHORT_COMMIT = 12
 
 
+class _Revision(NamedTuple):
+    """An original as a commit has it."""
+
+    repository: Path
+    path: str
+    commit: str
+    content: bytes
+
+
 def find_diff_commands(revisions: Iterable[tuple[Path, str]]) -> dict[tuple[Path, str], str]:
     """Return a `git diff` command for each pair of an original and a checksum that its history has.
 
     The commands work in the current directory. The result is empty without git or a repository.
     """
-    return {key: _format_command(top, path, commit) for key, (top, path, commit, _) in _locate(revisions).items()}
+    return {key: _format_command(revision) for key, revision in _find_revisions(revisions).items()}
 
 
 def find_originals(revisions: Iterable[tuple[Path, str]]) -> dict[tuple[Path, str], bytes]:
     """Return the content of each original as it was when it had a checksum, if its history has that."""
-    return {key: page for key, (*_, page) in _locate(revisions).items()}
+    return {key: revision.content for key, revision in _find_revisions(revisions).items()}
 
 
-def _locate(revisions: Iterable[tuple[Path, str]]) -> dict[tuple[Path, str], tuple[Path, str, str, bytes]]:
-    """Return the repository, path, commit and content of each revision that can be found."""
+def _find_revisions(revisions: Iterable[tuple[Path, str]]) -> dict[tuple[Path, str], _Revision]:
     # The history of a page behind a symbolic link is that of its target, which can be in a submodule.
     targets = {(file, checksum): file.resolve() for file, checksum in revisions}
     repositories: dict[Path, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
@@ -48,8 +57,8 @@ def _locate(revisions: Iterable[tuple[Path, str]]) -> dict[tuple[Path, str], tup
 
     found = {}
     for top, checksums in repositories.items():
-        for path, checksum, commit, page in _search_history(top, checksums):
-            found[top / path, checksum] = top, path, commit, page
+        for checksum, revision in _search_history(top, checksums):
+            found[top / revision.path, checksum] = revision
     return {
         (file, checksum): found[target, checksum]
         for (file, checksum), target in targets.items()
@@ -57,8 +66,8 @@ def _locate(revisions: Iterable[tuple[Path, str]]) -> dict[tuple[Path, str], tup
     }
 
 
-def _search_history(top: Path, checksums: Mapping[str, set[str]]) -> Iterator[tuple[str, str, str, bytes]]:
-    """Yield each path and checksum with the latest commit that gave the file that checksum, and the file."""
+def _search_history(top: Path, checksums: Mapping[str, set[str]]) -> Iterator[tuple[str, _Revision]]:
+    """Yield each checksum with the latest revision that gave its file that checksum."""
     history = _list_commits(top, checksums.keys())
     wanted = {path: set(checksums[path]) for path in history}
     for batch in _BATCHES:
@@ -70,7 +79,7 @@ def _search_history(top: Path, checksums: Mapping[str, set[str]]) -> Iterator[tu
             commit, _, path = name.partition(":")
             if wanted[path] and (checksum := compute_checksum(page)) in wanted[path]:
                 wanted[path].remove(checksum)
-                yield path, checksum, commit, page
+                yield checksum, _Revision(top, path, commit, page)
 
 
 def _list_commits(top: Path, paths: Collection[str]) -> dict[str, list[str]]:
@@ -95,7 +104,8 @@ def _list_commits(top: Path, paths: Collection[str]) -> dict[str, list[str]]:
     return history
 
 
-def _format_command(top: Path, path: str, commit: str) -> str:
+def _format_command(revision: _Revision) -> str:
+    top, path, commit, _ = revision
     here = Path.cwd().resolve()
     diff = ("diff", commit[:_SHORT_COMMIT], "--")
     if find_repository_top(here) == top:

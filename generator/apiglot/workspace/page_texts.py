@@ -7,7 +7,7 @@ from pathlib import Path
 
 from apiglot.cache import CachedResults, digest
 from apiglot.config import ConfigFile
-from apiglot.harvest.record import read_harvested
+from apiglot.i18n.catalogs.harvested_pages import read_harvested_pages
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.page_texts import PageText, SplitPage, create_page_messages, list_page_texts
 from apiglot.listing.files import Folder, list_locale_files, scan_folder, split_page
@@ -35,7 +35,7 @@ def read_page_texts(
     borrowers: dict[str, list[str]] = {}
     for locale in locales:
         listing = list_locale_files(open_folder(locale), source)
-        harvested = {*read_harvested(root, config.paths.locales, locale).values(), *harvesting}
+        harvested = read_harvested_pages(root, config.paths.locales, locale).union(harvesting)
         own = (name for name in listing.own if posixpath.normpath(f"{config.paths.docs}/{locale}/{name}") in harvested)
         moving = (find_counterpart(name, source) for name in own)
         for src_uri in select_catalog_pages(config, (*listing.borrowed, *moving)):
@@ -55,4 +55,4 @@ def read_page_texts(
 
 
 def _split(src_uri: str, content: bytes) -> list[PageText]:
-    return list_page_texts(src_uri, *split_page(content))
+    return list_page_texts(src_uri, content, *split_page(content))

@@ -19,7 +19,7 @@ from apiglot.writers.pages.snippets import PARTIALS
 
 _WRITERS: tuple[Writer, ...] = ("pages", "export", "single-file", "forwarding", "source")
 """The writers that `sync` runs."""
-_LISTS = ("harvested.txt", "harvested-places.txt", "model-written.txt")
+_LISTS = ("harvested.txt", "harvested-pages.txt", "harvested-places.txt", "model-written.txt")
 """The files in a locale's folder whose lines are independent of each other."""
 
 

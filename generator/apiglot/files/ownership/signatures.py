@@ -25,6 +25,7 @@ _SIGNATURES = {
     "*.po": _CATALOG,
     "*.pot": _CATALOG,
     "*.tbx": re.compile(rb"Exported by Apiglot"),
+    "*/harvested-pages.txt": re.compile(rb"# The files whose pages stay in own_pages.po"),
     "*/harvested-places.txt": re.compile(rb"# The places that `apiglot harvest` has read"),
     "*/harvested.txt": re.compile(rb"# The pages that `apiglot generate --replace-harvested` may replace"),
     "*/.apiglot-*": re.compile(rb"^# Apiglot .* Format \d", re.MULTILINE),

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import quote
 
 from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.page_lines import locate_page_texts
 from apiglot.i18n.extraction.texts import OWN_PAGES, TextPath
 from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey, format_page_context
 from apiglot.text.page_msgids import create_msgid
@@ -23,6 +24,7 @@ class PageText(NamedTuple):
     key: MessageKey
     place: str
     """For the translator: `cell under “Prices”`. With a number, a new paragraph would change every later entry."""
+    line: int
 
 
 class SplitPage(NamedTuple):
@@ -54,8 +56,8 @@ def list_page_keys(src_uri: str, meta: Mapping[str, Any], blocks: Sequence[PageB
     return keys
 
 
-def list_page_texts(src_uri: str, markdown: str, meta: Mapping[str, Any]) -> list[PageText]:
-    """Return the texts of a page in the order of `list_page_keys`, also the repeated ones."""
+def list_page_texts(src_uri: str, content: bytes, markdown: str, meta: Mapping[str, Any]) -> list[PageText]:
+    """Return the texts of a file in the order of `list_page_keys`, also the repeated ones."""
     from apiglot.text.page_blocks import find_page_blocks  # noqa: PLC0415 - it loads Python-Markdown
 
     blocks = find_page_blocks(markdown)
@@ -67,24 +69,25 @@ def list_page_texts(src_uri: str, markdown: str, meta: Mapping[str, Any]) -> lis
             section = f" under “{block.msgid}”"
         else:
             places.append(block.kind + section)
-    return list(map(PageText, list_page_keys(src_uri, meta, blocks), places, strict=True))
+    lines = [position.line for position in locate_page_texts(content, markdown, list_meta_texts(meta), blocks)]
+    return list(map(PageText, list_page_keys(src_uri, meta, blocks), places, lines, strict=True))
 
 
 def create_page_messages(pages: Iterable[SplitPage]) -> list[Message]:
     """Return one message for each distinct key, with the paths and locales of all its uses."""
-    first_uses: dict[MessageKey, tuple[str, str]] = {}
+    first_uses: dict[MessageKey, tuple[str, str, int]] = {}
     paths: dict[MessageKey, list[TextPath]] = {}
     locales: dict[MessageKey, tuple[str, ...]] = {}
     for page in pages:
         file = quote(page.file)
-        for number, (key, place) in enumerate(page.texts, 1):
-            first_uses.setdefault(key, (file, f"{page.file}, {place}"))
+        for number, (key, place, line) in enumerate(page.texts, 1):
+            first_uses.setdefault(key, (file, f"{page.file}, {place}", line))
             paths.setdefault(key, []).append(TextPath(owner=page.file, block=number))
             if locales.setdefault(key, page.locales) != page.locales:
                 locales[key] = tuple(dict.fromkeys((*locales[key], *page.locales)))
 
     messages = []
-    for key, (file, comment) in first_uses.items():
+    for key, (file, comment, line) in first_uses.items():
         context, msgid = key
         message = Message(
             msgid=msgid,
@@ -93,6 +96,7 @@ def create_page_messages(pages: Iterable[SplitPage]) -> list[Message]:
             comment=comment,
             paths=tuple(paths[key]),
             file=file,
+            line=line,
             locales=locales[key],
             is_counted=False,
         )

@@ -1,0 +1,127 @@
+"""Split a hand-written page into its texts, and the rest.
+
+`- Retry once.` has the text "Retry once.", and its rest is the line `- ␣`.
+"""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from apiglot.i18n.extraction.page_lines import Position, find_first_line, locate_page_texts
+from apiglot.i18n.extraction.page_texts import list_meta_texts, list_page_keys
+from apiglot.i18n.po.entries import MessageKey
+from apiglot.record import Record
+from apiglot.text.page_blocks import BlockKind, PageBlock, find_page_blocks
+
+BLOCK = "␣"
+"""Stands for a block in the rest of a page."""
+_WRAP = "\0"
+"""Stands for a line break inside a block, so that the later lines keep their numbers."""
+_ID = re.compile(r"(?<=[{: ])#([^\s}]+)")
+"""`#fees` in `{ #fees .wide }`"""
+_COMMENT = re.compile(r"<!--.*?-->", re.DOTALL)
+
+
+class FileText(NamedTuple):
+    """A block, or a text of the front matter."""
+
+    key: MessageKey
+    kind: BlockKind
+    position: Position
+    anchor: str = ""
+    """The id that a heading spells out."""
+
+    @property
+    def wording(self) -> str:
+        """The text as a msgid or msgstr has it."""
+        return self.key[1]
+
+    @property
+    def label(self) -> str:
+        """Its place in a report: `line 12`."""
+        return f"line {self.position.line}"
+
+
+class Line(NamedTuple):
+    """A line that is not blank, without its blocks."""
+
+    number: int
+    text: str
+
+
+class SplitFile(Record, frozen=True, kw_only=True):
+    """An original or a translation."""
+
+    meta_texts: Mapping[str, FileText]
+    """The title and the description, by their key in the front matter."""
+    blocks: tuple[FileText, ...]
+    other_meta: Mapping[str, Any]
+    rest: tuple[Line, ...]
+    """Code, HTML, comments and directives, and the marks around the blocks."""
+
+    @property
+    def texts(self) -> tuple[FileText, ...]:
+        """All texts, in the order of their messages."""
+        return (*self.meta_texts.values(), *self.blocks)
+
+
+class TranslatedFile(Record, frozen=True, kw_only=True):
+    """A language's own file of a page, with its original. Paths are relative to the project."""
+
+    path: str
+    original_path: str
+    translation: SplitFile
+    today: SplitFile
+    """The original as it is now."""
+    recorded: SplitFile | None
+    """The original whose checksum the file records; None if it records none, or if git lacks that revision."""
+    is_behind: bool = False
+
+    @property
+    def original(self) -> SplitFile:
+        """The original to pair the file with."""
+        return self.recorded or self.today
+
+    def locate_original(self, text: FileText) -> str:
+        """Return `docs/en/fees.md:12:3` for a text of today's original. The column tells the cells of a row apart."""
+        return f"{self.original_path}:{text.position.line}:{text.position.column}"
+
+
+def split_texts(src_uri: str, content: bytes, markdown: str, meta: Mapping[str, Any]) -> SplitFile:
+    """Split a file, of which MkDocs has read `markdown` and `meta`. `src_uri` is that of the original."""
+    blocks = find_page_blocks(markdown)
+    keys = list_page_keys(src_uri, meta, blocks)
+    placed = zip(keys, locate_page_texts(content, markdown, list_meta_texts(meta), blocks), strict=True)
+
+    meta_texts = {}
+    for name in list_meta_texts(meta):
+        key, position = next(placed)
+        meta_texts[name] = FileText(key, "title", position)
+    texts = []
+    for block, (key, position) in zip(blocks, placed, strict=True):
+        texts.append(FileText(key, block.kind, position, anchor="".join(_ID.findall(block.attributes))))
+
+    return SplitFile(
+        meta_texts=meta_texts,
+        blocks=tuple(texts),
+        other_meta={str(name): value for name, value in meta.items() if name not in meta_texts},
+        rest=tuple(_iter_rest(markdown, blocks, find_first_line(content, markdown))),
+    )
+
+
+def _iter_rest(markdown: str, blocks: Sequence[PageBlock], first_line: int) -> Iterator[Line]:
+    parts, position = [], 0
+    for block in blocks:
+        written = markdown[block.start : block.end]
+        # A msgid has no comments, so a translator's note inside a paragraph belongs to the rest.
+        comments = [" ".join(comment.split()) for comment in _COMMENT.findall(written) if comment not in block.msgid]
+        parts += [markdown[position : block.start], block.template.format(BLOCK), *comments]
+        parts += [_WRAP * written.count("\n"), _ID.sub("", block.attributes).strip("{:} ")]
+        position = block.end
+    parts.append(markdown[position:])
+
+    number = first_line
+    for line in "".join(parts).split("\n"):
+        if line.strip():
+            yield Line(number, line.replace(_WRAP, "").rstrip())
+        number += 1 + line.count(_WRAP)
