@@ -21,7 +21,9 @@ class Finding(Record, frozen=True, kw_only=True):
     line: int = 0
     """Counted from 1; 0 for the whole file."""
     path: str = ""
-    """The path of the message: `io.k8s.api.storage.v1.CSIDriverSpec/attachRequired:2`."""
+    """The path of the message: `io.k8s.api.storage.v1.CSIDriverSpec/attachRequired:2`, or a page and its line."""
+    page: str = ""
+    """The hand-written page in `path`, for `checks.ignore`, which must outlast the line. Reports do not show it."""
     msgid: str = ""
     text: str = ""
     """An excerpt of the translation, with the problem between ⟦ and ⟧."""

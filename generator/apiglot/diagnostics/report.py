@@ -172,7 +172,7 @@ def format_json(findings: Iterable[Finding]) -> str:
 
 def convert_finding(finding: Finding) -> dict[str, object]:
     """Return a finding as the JSON reports have it."""
-    names = (name for name in Finding.__struct_fields__ if name not in {"cause", "is_about_draft"})
+    names = (name for name in Finding.__struct_fields__ if name not in {"page", "cause", "is_about_draft"})
     return {name: getattr(finding, name) for name in names}
 
 

@@ -82,7 +82,7 @@ def _selects(name: str, finding: Finding) -> bool:
 def _matches(ignore: Ignore, finding: Finding, paths: tuple[str, ...]) -> bool:
     if not _selects(ignore.id, finding):
         return False
-    current = (finding.file, finding.path, *paths)
+    current = (finding.file, finding.path, finding.page, *paths)
     if finding.check in GLOSSARY_GAP_CHECKS:
         # Without a glossary, the finding names the language's folder. Earlier releases named the absent file.
         current += (f"{finding.file}/glossary.csv",)

@@ -48,3 +48,11 @@ TRANSLATION = NP_("translation status", "Translated file")
 # Translators: a link to the list of commits that changed the original of a translated page
 HISTORY = NP_("translation status", "History of the original")
 ON_STATUS_PAGE = (HEADING, INTRODUCTION, PAGE, STATE, LINE, *STATES.values(), STARTER, TRANSLATION, HISTORY)
+
+# Translators: a heading above tables of hand-written pages, as opposed to the API reference
+CATALOG_HEADING = NP_("translation status", "Guides and other pages")
+CATALOG_INTRODUCTION = NP_(
+    "translation status", "These pages are translated in a PO file, and are counted separately from the reference."
+)
+WITH_CATALOG_PAGES = (CATALOG_HEADING, CATALOG_INTRODUCTION)
+"""The further labels of the status page with `translations.pages`."""

@@ -142,6 +142,8 @@ def _list_status_labels(project: ProjectState) -> Iterator[MessageKey]:
         yield "", copy_labels.ORIGINAL_CHANGED
         if project.config.page_fallback:
             yield from copy_labels.ON_STATUS_PAGE
+        if project.config.translations.pages:
+            yield from copy_labels.WITH_CATALOG_PAGES
 
 
 def _find_source_labels(project: ProjectState) -> tuple[MessageKey, ...]:

@@ -3,7 +3,6 @@
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 
-from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.languages.prose import count_words
 from apiglot.i18n.merging.prefilled import has_own_text
@@ -11,6 +10,7 @@ from apiglot.i18n.review.coverage import measure_messages
 from apiglot.i18n.translations import Translations
 from apiglot.output import format_count, format_file_counts
 from apiglot.record import Record
+from apiglot.workspace.coverage import measure_pages
 from apiglot.workspace.state import ProjectState
 
 
@@ -19,7 +19,9 @@ class Backlog(Record, frozen=True, kw_only=True):
 
     locale: str
     percent: int
-    """The share of words that pages show in translation, as in `apiglot stats`."""
+    """The share of the reference's words that pages show in translation, as in `apiglot stats`."""
+    own_pages_percent: int | None = None
+    """The same for the hand-written pages; None if the locale translates none in a PO file."""
     untranslated: int = 0
     """Includes the drafts that are still partly English."""
     outdated: int = 0
@@ -29,13 +31,20 @@ class Backlog(Record, frozen=True, kw_only=True):
     files: Mapping[str, int]
     """The number of these messages in each PO file: first the files with outdated ones, then the largest."""
     uncounted: int = 0
-    """The further messages to translate, which coverage leaves out: titles in `nav`, overrides and the API's title."""
+    """The further messages to translate, which `percent` omits: own pages, `nav`, overrides and the API's title."""
     uncounted_drafts: int = 0
     """The drafts of such messages."""
     untranslated_files: Mapping[str, int]
     """The number of untranslated messages in each PO file, counted or not."""
     outdated_files: Mapping[str, int]
     """The same for outdated translations."""
+
+    @property
+    def shares(self) -> str:
+        """`96% translated`, or `reference 96% translated, own pages 57%`."""
+        if self.own_pages_percent is None:
+            return f"{self.percent}% translated"
+        return f"reference {self.percent}% translated, own pages {self.own_pages_percent}%"
 
 
 def collect_backlogs(project: ProjectState) -> tuple[Backlog, ...]:
@@ -47,16 +56,13 @@ def collect_backlogs(project: ProjectState) -> tuple[Backlog, ...]:
 
     shown = find_shown_messages(project)
     uncounted = [message for message in languages.messages if not message.is_counted]
-    return tuple(
-        _collect_backlog(languages.translations(locale), languages.layout, shown, uncounted)
-        for locale in languages.targets
-    )
+    return tuple(_collect_backlog(project, locale, shown, uncounted) for locale in languages.targets)
 
 
 def _collect_backlog(
-    translations: Translations, layout: Layout, shown: Sequence[Message], uncounted: Sequence[Message]
+    project: ProjectState, locale: str, shown: Sequence[Message], uncounted: Sequence[Message]
 ) -> Backlog:
-    locale = translations.locale
+    translations = project.languages.translations(locale)
     counts: Counter[str] = Counter()
     counted_files: Counter[str] = Counter()
     files_by_job: defaultdict[str, Counter[str]] = defaultdict(Counter)
@@ -64,7 +70,7 @@ def _collect_backlog(
         job = _classify(message, translations) if message.concerns(locale) else ""
         if not job:
             continue
-        path = layout.po_path(locale, message.domain)
+        path = project.languages.layout.po_path(locale, message.domain)
         files_by_job[job][path] += 1
         if message.is_counted:
             counts[job] += 1
@@ -73,9 +79,11 @@ def _collect_backlog(
         else:
             counts["uncounted_drafts" if job == "drafts" else "uncounted"] += 1
     outdated_first = sorted(counted_files.most_common(), key=lambda item: item[0] not in files_by_job["outdated"])
+    own_pages = measure_pages(project, locale)
     return Backlog(
         locale=locale,
         percent=measure_messages(shown, translations).percent,
+        own_pages_percent=own_pages.total.percent if own_pages else None,
         files=dict(outdated_first),
         untranslated_files=dict(files_by_job["untranslated"]),
         outdated_files=dict(files_by_job["outdated"]),
@@ -104,8 +112,9 @@ def describe_backlog(backlog: Backlog, listed_outdated: Sequence[str] = ()) -> s
     """
     untranslated = Counter(backlog.untranslated_files)
     outdated = Counter(backlog.outdated_files) - Counter(listed_outdated)
-    share = f"{backlog.percent}% translated"
-    is_complete = backlog.percent == 100  # noqa: PLR2004 - a percentage
+    share = backlog.shares
+    is_reference_complete = backlog.percent == 100  # noqa: PLR2004 - a percentage
+    are_pages_complete = backlog.own_pages_percent in {None, 100}
     jobs = []
     if untranslated:
         jobs.append(f"{format_count(untranslated.total(), 'message')} to translate")
@@ -113,8 +122,10 @@ def describe_backlog(backlog: Backlog, listed_outdated: Sequence[str] = ()) -> s
         noun = "other outdated translation" if listed_outdated else "outdated translation"
         jobs.append(format_count(outdated.total(), noun))
     if not jobs:
-        has_only_drafts = backlog.drafts and not is_complete and not listed_outdated
+        has_hidden_drafts = (backlog.drafts and not is_reference_complete) or not are_pages_complete
+        has_only_drafts = has_hidden_drafts and not listed_outdated
         return f"{backlog.locale}: {share}; the rest needs review" if has_only_drafts else f"{backlog.locale}: {share}"
     work = f"{' and '.join(jobs)} in {format_file_counts(untranslated + outdated)}"
+    is_complete = is_reference_complete and are_pages_complete
     # The share does not count titles, and "100% translated" would contradict the work.
     return f"{backlog.locale}: {work}" if is_complete else f"{backlog.locale}: {share}; {work}"

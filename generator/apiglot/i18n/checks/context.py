@@ -29,6 +29,8 @@ class CheckContext(Record, frozen=True, kw_only=True, dict=True):
     """(locale, glossary) for the project's other locales."""
     paths: Mapping[MessageKey, tuple[str, ...]] = msgspec.field(default_factory=dict)
     """Every path of each message, the defining one first."""
+    page_lines: Mapping[MessageKey, int] = msgspec.field(default_factory=dict)
+    """The line of each block of a hand-written page, if it is known."""
     schemas: Mapping[MessageKey, FieldSchema] = msgspec.field(default_factory=dict)
     """The values and the default of the field that a message describes, if it has any."""
     commonmark: frozenset[str] = frozenset()
@@ -82,3 +84,13 @@ class CheckContext(Record, frozen=True, kw_only=True, dict=True):
     def path(self, key: MessageKey) -> str:
         """Return the defining path of a message, or an empty string."""
         return next(iter(self.paths.get(key, ())), "")
+
+    def find_page(self, key: MessageKey) -> str:
+        """Return the hand-written page that defines a message, such as `docs/en/fees.md`, or an empty string."""
+        return parse_reference(self.path(key)).owner if is_page_text(key) else ""
+
+    def describe_place(self, key: MessageKey) -> str:
+        """Return the `path` of a message for a finding: `docs/en/fees.md:12` for a block of a hand-written page."""
+        if key in self.page_lines:
+            return f"{self.find_page(key)}:{self.page_lines[key]}"
+        return self.find_page(key) or self.path(key)

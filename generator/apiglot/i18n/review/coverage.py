@@ -1,8 +1,10 @@
 """Measure translation coverage by locale, domain and kind.
 
-Percentages count words, since a paragraph is more work than a label.
+Percentages count words, since a paragraph is more work than a label. Hand-written pages have figures of their own, or a
+new guide could take a language below its `min_coverage`.
 """
 
+import posixpath
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable
 from functools import cache, partial
@@ -11,7 +13,7 @@ from typing import NamedTuple
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.languages.prose import count_words
-from apiglot.i18n.po.entries import MessageKey
+from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.record import Record
@@ -78,11 +80,19 @@ class Coverage(Record, frozen=True, kw_only=True):
 
 
 class CoveragePart(Record, frozen=True, kw_only=True):
-    """The coverage of one domain, or of one kind."""
+    """The coverage of one domain, kind or hand-written page."""
 
     name: str
-    """A domain, or `storage.k8s.io/v1 CSIDriver`."""
+    """A domain, `storage.k8s.io/v1 CSIDriver` or `guides/fees.md`."""
     coverage: Coverage
+
+
+class PagesCoverage(Record, frozen=True, kw_only=True):
+    """The coverage of the hand-written pages that a locale translates in a PO file."""
+
+    total: Coverage
+    pages: tuple[CoveragePart, ...]
+    """Sorted by `src_uri`, which is their name."""
 
 
 class LocaleStats(Record, frozen=True, kw_only=True):
@@ -100,6 +110,8 @@ class LocaleStats(Record, frozen=True, kw_only=True):
     """The descriptions that the figures leave out for the same reason: those that Apiglot adds to a CRD."""
     is_source: bool = False
     """Whether the API is written in this locale. Its own text then counts as translated and reviewed."""
+    own_pages: PagesCoverage | None = None
+    """None if the locale translates no page in a PO file. The other figures leave these pages out."""
 
 
 def measure_locales(api: Api, messages: Iterable[Message], locales: Iterable[Translations]) -> tuple[LocaleStats, ...]:
@@ -193,6 +205,25 @@ def _find_status(translations: Translations, key: MessageKey) -> _Status:
 def measure_messages(messages: Iterable[Message], translations: Translations) -> Coverage:
     """Return the coverage of some messages in one locale, by the same rule as `measure_locales`."""
     return _measure_locale(translations, messages, kinds={}).total
+
+
+def measure_own_pages(messages: Iterable[Message], translations: Translations, folder: str) -> PagesCoverage | None:
+    """Return the coverage of the blocks of hand-written pages. `folder` has the originals, as `docs/en` does."""
+    blocks = [message for message in messages if message.concerns(translations.locale)]
+    if not blocks:
+        return None
+    by_file: dict[str, list[Message]] = {}
+    for message in blocks:
+        for file in {path.owner for path in message.paths}:
+            by_file.setdefault(file, []).append(message)
+
+    find_status = cache(partial(_find_status, translations))
+    pages = []
+    for file, members in sorted(by_file.items()):
+        # All pages share the title of `!!! note`, so it also names those that this locale translates as files.
+        if any(message.msgctxt != PAGE_TEXT for message in members):
+            pages.append(CoveragePart(name=posixpath.relpath(file, folder), coverage=_add_up(members, find_status)))
+    return PagesCoverage(total=_add_up(blocks, find_status), pages=tuple(pages))
 
 
 def _add_up(messages: Iterable[Message], find_status: Callable[[MessageKey], _Status]) -> Coverage:

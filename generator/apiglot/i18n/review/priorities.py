@@ -6,7 +6,7 @@ from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.languages.prose import count_words
-from apiglot.i18n.po.entries import MessageKey
+from apiglot.i18n.po.entries import MessageKey, is_page_text
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.model.order import used_types
@@ -19,6 +19,7 @@ STEP_TITLES = {
     "fields": "Nested fields and shared types",
     "theme": "Navigation, search and notices",
     "operations": "Operations and parameters (collapsed)",
+    "pages": "Your own pages (counted apart)",
     "unused": "Other labels: menus, editors, exports (not counted)",
     "site": "Your site's titles and overrides (not counted)",
 }
@@ -67,7 +68,9 @@ def group_into_steps(  # noqa: PLR0913 - `link_titles` is the one exception to t
     top_types = _collect_top_types(api)
 
     def rank(message: Message) -> int:
-        """Order labels by their position, and other texts with the most used first."""
+        """Order labels by their position, and the API's texts with the most used first. Pages keep their order."""
+        if is_page_text(message.key):
+            return 0
         return positions.get(message.key, -len(message.paths))
 
     groups: dict[str, list[Pending]] = {name: [] for name in STEP_TITLES}
@@ -108,6 +111,8 @@ def is_theme_string(message: Message) -> bool:
 
 
 def _choose_step(message: Message, top_types: set[str], link_titles: Container[MessageKey]) -> str:
+    if is_page_text(message.key):
+        return "pages"
     if not message.is_counted:
         return "site"
     owners = {path.owner for path in message.paths}

@@ -9,16 +9,18 @@ from typing import Literal
 
 from msgspec.structs import asdict
 
-from apiglot.i18n.review.coverage import Coverage, CoveragePart, LocaleStats
+from apiglot.i18n.extraction.texts import OWN_PAGES
+from apiglot.i18n.review.coverage import Coverage, CoveragePart, LocaleStats, PagesCoverage
 from apiglot.i18n.review.priorities import STEP_TITLES, UNCOUNTED_STEPS, Pending, PriorityGroup
 from apiglot.output import format_count, format_list
 
 SCHEMA_VERSION = 1
 _ROWS = 8
-"""The number of domains, and of kinds, in a table that is not verbose."""
+"""The number of domains, of kinds and of pages in a table that is not verbose."""
 _GROUP_SUFFIX = re.compile(r"(?<=\w)\.[\w.-]+(?=/)")
 """Removed to fit a terminal: `.apiserver.k8s.io` in `flowcontrol.apiserver.k8s.io/v1 FlowSchema`."""
 _EXCERPT = 60
+_COLUMNS = ("", "translated", "reviewed", "drafted", "words", "fuzzy")
 _DRAFTED_COLUMN = 3
 
 Steps = Mapping[str, Sequence[PriorityGroup]]
@@ -47,6 +49,8 @@ def format_stats(  # noqa: PLR0913 - all but the first are optional
             yield f"Built-in labels (model-written, not counted above): {locale.built_in_labels}"
         if locale.built_in_descriptions:
             yield f"Built-in standard descriptions (model-written, not counted above): {locale.built_in_descriptions}"
+        if locale.own_pages:
+            yield from _format_pages_table(locale.own_pages, verbose=verbose)
         if pages := untranslated_pages.get(code):
             yield f"Your own pages to translate (not counted above): {format_list(pages, len(pages) if verbose else 1)}"
         untranslated = steps.get(code, ())
@@ -82,26 +86,46 @@ def _format_table(locale: LocaleStats, *, verbose: bool) -> Iterator[str]:
     if repeats_total:
         sections = {"domain": [], "kind": []}
     shown = {noun: parts if verbose else _keep_most_urgent(parts) for noun, parts in sections.items()}
-    rows = [("", "translated", "reviewed", "drafted", "words", "fuzzy"), _format_row(locale.locale, locale.total)]
+    rows = [_format_row(locale.locale, locale.total)]
     kind_names = _shorten_kind_names(locale.kinds)
     rows += [_format_row(f"  {part.name}", part.coverage) for part in shown["domain"]]
     rows += [_format_row(f"  {kind_names[part.name]}", part.coverage) for part in shown["kind"]]
-    if not locale.total.drafts:
-        rows = [row[:_DRAFTED_COLUMN] + row[_DRAFTED_COLUMN + 1 :] for row in rows]
 
     # All rows are aligned together, and then handed out section by section.
-    lines = _align(rows)
+    lines = _align_table(rows, has_drafts=bool(locale.total.drafts))
     yield from islice(lines, 2)  # The headings and the total.
     if repeats_total:
         yield "  The same for every domain and kind; --verbose lists them"
     for noun, parts in sections.items():
         yield from islice(lines, len(shown[noun]))
-        if parts and not shown[noun]:
-            yield f"  {format_count(len(parts), noun)} with nothing to do"
-        elif hidden := len(parts) - len(shown[noun]):
-            finished = sum(part.coverage.is_finished for part in parts)
-            remark = f" ({finished} with nothing to do)" if finished else ""
-            yield f"  ... and {format_count(hidden, f'more {noun}')}{remark}; --verbose shows all"
+        yield from _describe_hidden_rows(parts, len(shown[noun]), noun)
+
+
+def _format_pages_table(own_pages: PagesCoverage, *, verbose: bool) -> Iterator[str]:
+    pages = _rank(own_pages.pages)
+    shown = pages if verbose else _keep_most_urgent(pages)
+    rows = [_format_row("all pages", own_pages.total)]
+    rows += [_format_row(f"  {page.name}", page.coverage) for page in shown]
+    yield f"Your own pages in {OWN_PAGES}.po (not counted above):"
+    yield from _align_table(rows, has_drafts=bool(own_pages.total.drafts))
+    yield from _describe_hidden_rows(pages, len(shown), "page")
+
+
+def _align_table(rows: Sequence[tuple[str, ...]], *, has_drafts: bool) -> Iterator[str]:
+    """Yield the headings, and then a line for each row."""
+    table = [_COLUMNS, *rows]
+    if not has_drafts:
+        table = [row[:_DRAFTED_COLUMN] + row[_DRAFTED_COLUMN + 1 :] for row in table]
+    return _align(table)
+
+
+def _describe_hidden_rows(parts: Sequence[CoveragePart], shown: int, noun: str) -> Iterator[str]:
+    if parts and not shown:
+        yield f"  {format_count(len(parts), noun)} with nothing to do"
+    elif hidden := len(parts) - shown:
+        finished = sum(part.coverage.is_finished for part in parts)
+        remark = f" ({finished} with nothing to do)" if finished else ""
+        yield f"  ... and {format_count(hidden, f'more {noun}')}{remark}; --verbose shows all"
 
 
 def _shorten_kind_names(kinds: Sequence[CoveragePart]) -> dict[str, str]:
@@ -184,6 +208,7 @@ def format_stats_json(stats: Iterable[LocaleStats], steps: Steps, review_steps: 
             "kinds": {part.name: part.coverage for part in locale.kinds},
             "built_in_labels": locale.built_in_labels,
             "built_in_descriptions": locale.built_in_descriptions,
+            "own_pages": _convert_own_pages(locale.own_pages),
             "steps": _summarize_steps(steps[locale.locale]),
             "next": _list_first(steps[locale.locale], limit),
             "review_steps": _summarize_steps(review_steps[locale.locale]),
@@ -194,6 +219,12 @@ def format_stats_json(stats: Iterable[LocaleStats], steps: Steps, review_steps: 
     return json.dumps(
         {"schema_version": SCHEMA_VERSION, "locales": locales}, default=asdict, ensure_ascii=False, indent=2
     )
+
+
+def _convert_own_pages(own_pages: PagesCoverage | None) -> dict[str, object] | None:
+    if own_pages is None:
+        return None
+    return {"total": own_pages.total, "pages": {page.name: page.coverage for page in own_pages.pages}}
 
 
 def _summarize_steps(steps: Sequence[PriorityGroup]) -> list[dict[str, object]]:
