@@ -14,6 +14,7 @@ from apiglot.i18n.translations import PoPosition
 from playwright.sync_api import expect
 
 from tests.browser.chromium import chromium, serving
+from tests.i18n.guides import FEES, UKRAINIAN, read_blocks
 from tests.i18n.projects import (
     DESCRIPTIONS,
     configure,
@@ -25,6 +26,7 @@ from tests.i18n.projects import (
     write_crd,
 )
 from tests.support.git_commands import git
+from tests.support.small_sources import write
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("project")]
 
@@ -249,3 +251,43 @@ def test_the_default_wrapping_fails_check_until_its_advice_is_followed(weblate, 
     synchronize(weblate, project)
     run_workflow(project)
     assert "catalog-wrapped" not in run(project, "check")
+
+
+def test_the_guides_keep_every_entry(weblate, project):
+    configure(project, translations={"pages": ["guides/"]})
+    write(project, {"docs/en/guides/fees.md": FEES, "docs/en/guides/a b.md": "# Fees\n\n!!! note\n    Ask.\n"})
+    run_workflow(project)
+    synchronize(weblate, project)
+    weblate(
+        "POST",
+        f"projects/{SLUG}/components/",
+        name="own_pages",
+        slug="own_pages",
+        repo=f"weblate://{SLUG}/light",
+        file_format="po",
+        file_format_params={"po_line_wrap": -1},
+        filemask="locales/*/LC_MESSAGES/own_pages.po",
+        new_base="locales/own_pages.pot",
+    )
+
+    def list_units():
+        return weblate("GET", f"translations/{SLUG}/own_pages/uk/units/")["results"]
+
+    units = list_units()
+    assert len(units) == 9
+    for unit in units:
+        if unit["context"] == "page: guides/fees.md":
+            weblate("PATCH", f"units/{unit['id']}/", target=[UKRAINIAN[unit["source"][0]]], state=20)
+    synchronize(weblate, project)
+    assert {msgid: entry.msgstr for msgid, entry in read_blocks(project).items() if entry.translated} == UKRAINIAN
+    assert read_blocks(project, "guides/a b.md").keys() == {"Fees", "Ask."}
+
+    write(project, {"docs/en/guides/fees.md": FEES.replace("safely", "never")})
+    run_workflow(project)
+    synchronize(weblate, project)
+
+    units = list_units()
+    reworded = next(unit for unit in units if unit["source"] == ["You can never retry a payment."])
+    assert (reworded["fuzzy"], reworded["previous_source"]) == (True, "You can safely retry a payment.")
+    assert (len(units), sum(unit["translated"] for unit in units)) == (9, 5)
+    run(project, "check")
