@@ -19,6 +19,17 @@ BINARY = {"schema": {"type": "string", "format": "binary"}}
 OBJECT = {"schema": {"type": "object"}}
 
 
+@pytest.mark.slow
+@pytest.mark.samples
+@needs_programs
+@pytest.mark.parametrize("language", ["python", "javascript"])
+def test_a_get_with_a_key_in_its_own_header_follows_no_redirect(server, start, tmp_path):
+    server.redirected.clear()
+    with start("/with-key") as program:
+        assert program.wait(20) != 0
+    assert (server.redirected, list(tmp_path.iterdir())) == (["GET"], [])
+
+
 def respond(content, code="200"):
     return {"responses": {code: {"description": "OK", "content": content}}}
 
@@ -75,7 +86,7 @@ class Files(BaseHTTPRequestHandler):
     do_POST = do_DELETE  # noqa: N815 - the library's name
 
     def do_GET(self):
-        if self.path == "/stored":
+        if self.path in {"/stored", "/with-key"}:
             self.do_DELETE()
             return
         self.send_response(404 if self.path == "/missing" else 200)
@@ -107,9 +118,11 @@ def samples(server):
         "/missing": {"get": respond({"application/zip": BINARY})},
         "/old": {"delete": respond({"application/json": OBJECT})},
         "/report": {"post": respond({"application/zip": BINARY})},
-        "/stored": {"get": respond({"application/zip": BINARY})},
+        "/stored": {"get": respond({"application/zip": BINARY}) | {"security": [{"Token": []}]}},
+        "/with-key": {"get": respond({"application/zip": BINARY}) | {"security": [{"Key": []}]}},
     }
-    printed = print_page(f"http://127.0.0.1:{server.server_port}", paths, accept="application/zip")
+    schemes = {"Token": {"type": "http", "scheme": "bearer"}, "Key": {"type": "apiKey", "in": "header", "name": "Key"}}
+    printed = print_page(f"http://127.0.0.1:{server.server_port}", paths, schemes, accept="application/zip")
     return dict(zip(paths, printed, strict=True))
 
 
@@ -121,7 +134,7 @@ def start(samples, language, tmp_path, tmp_path_factory):
         return subprocess.Popen(
             save_sample(samples[path], language, tmp_path_factory.mktemp("sample")),
             cwd=tmp_path,
-            env=ENVIRONMENT | {"PYTHONUTF8": "1"},
+            env=ENVIRONMENT | {"PYTHONUTF8": "1", "TOKEN": "sesame", "KEY": "sesame"},
             stdout=subprocess.PIPE,
             stderr=subprocess.DEVNULL,
             start_new_session=True,
