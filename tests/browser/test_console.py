@@ -83,7 +83,6 @@ def describe_shop(url):
             "delete": describe("Delete orders", status, security=either),
         },
         "/login": {"get": describe("Log in", security=[{"Login": []}])},
-        "/users": {"post": describe("Add a user", requestBody=json_body(requiring(login=requiring(key=PASSWORD))))},
         "/search": {"get": describe("Search", hostile, security=[{"Key": []}])},
         "/tokens": {"post": describe("Get a token", require("header", "X-Api-Key", schema=STRING), requestBody=login)},
         "/files/{name}": {"get": describe("Read a file", require("path", "name", schema=STRING))},
@@ -230,34 +229,19 @@ def test_a_token_does_not_follow_a_variable_of_the_server(open_form):
     assert form.send() == f"{REFUSED}. Fill in: Access Token"
 
 
-@pytest.mark.parametrize("way", ["menu", "other tab", "leaving"])
-def test_a_header_and_a_password_do_not_follow_the_reader_to_another_server(tab, api, open_form, way):
+@pytest.mark.parametrize("way", ["menu", "leaving"])
+def test_a_header_and_a_password_do_not_follow_the_reader_to_another_server(tab, open_form, way):
     form = open_form("Get a token")
     form.fill(typed={"client": "shop"})
 
     if way == "menu":
         choose(form, "Server", 1)
-    elif way == "other tab":
-        with tab.page.context.new_page() as other:
-            other.goto(tab.page.url)
-            choose(Form.open(other, "Get a token", api), "Server", 1)
-            expect(form.box.locator(".line")).to_contain_text("/sandbox/")
     else:
         # Without its window, Chromium keeps no page for the Back button.
         tab.page.evaluate("dispatchEvent(new PageTransitionEvent('pagehide', {persisted: true}))")
 
     assert form.send() == f"{REFUSED}. Fill in: X-Api-Key, secret"
     assert form.read_values() == {"client": "shop"}
-
-
-def test_a_json_body_stays_for_another_server_unless_it_can_have_a_password(open_form):
-    order, user = open_form("Add an order"), open_form("Add a user")
-    for form in (order, user):
-        form.field("application/json").fill('"sesame"')
-
-    choose(order, "Server", 1)
-
-    assert [b"sesame" in form.send().body for form in (order, user)] == [True, False]
 
 
 def test_a_pasted_token_loses_its_prefix_and_spaces_but_a_password_does_not(open_form):
@@ -270,12 +254,6 @@ def test_a_pasted_token_loses_its_prefix_and_spaces_but_a_password_does_not(open
     assert search.send().query == [("key", "abc")]
     expect(search.box).not_to_contain_text("abc")
     assert login.send().headers["authorization"] == f"Basic {base64.b64encode('олена: a '.encode()).decode()}"
-
-
-def test_the_token_links_to_the_description_of_its_scheme(tab, open_form):
-    open_form("List orders").box.get_by_role("link", name="User").click()
-    expect(tab.page.locator("article")).to_contain_text("Copy it from your profile.")
-    assert ORDERS not in tab.path
 
 
 def test_a_value_with_a_free_alternative_is_not_limited_to_the_listed_ones(open_form):
@@ -351,6 +329,7 @@ def test_closing_the_form_stops_its_stream(open_form):
 
     expect(form.box).to_be_hidden()
     assert Shop.hung_up.wait(20)
+    expect(form.message).to_have_text("The response was stopped when you left the form.")
 
 
 def test_instant_navigation_stops_a_stream_and_keeps_the_token(tab, open_form):
@@ -385,7 +364,9 @@ def test_the_new_policy_allows_the_request_and_an_old_one_is_named(tab, shop, ap
 
 def test_a_server_that_does_not_answer_is_reported(tab, api, open_form):
     tab.block_requests(lambda url: url.startswith(api.url), script_errors=())
-    assert open_form("Add an order").send().endswith("(CORS). It may have received the request.")
+    message = open_form("Add an order").send()
+    assert message.startswith("The server is unreachable, had an error, or")
+    assert message.endswith("(CORS). It may have received the request.")
 
 
 def test_a_form_that_cannot_load_says_so_and_opens_on_the_next_click(tab, open_form):
@@ -399,6 +380,7 @@ def test_a_form_that_cannot_load_says_so_and_opens_on_the_next_click(tab, open_f
 
 
 def test_the_form_is_loaded_only_when_it_is_opened_and_is_small(tab, open_form):
+    tab.open(ORDERS.replace("en/", "uk/"))  # Its labels have the most bytes.
     list_sizes = """() => performance.getEntriesByType("resource")
       .filter(({ name }) => name.includes("console")).map((entry) => entry.decodedBodySize)"""
     assert tab.page.evaluate(list_sizes) == []

@@ -59,6 +59,13 @@ def use_stand_in(form):
     form.panel.locator(".server-url input").fill(form.api.url)
 
 
+def assert_equal(sent, sampled, case):
+    """The form asks for the declared media type even if there is no choice, and curl then accepts any."""
+    if sampled.headers["accept"] == "*/*":
+        sent = sent._replace(headers=sent.headers | {"accept": "*/*"})
+    assert sent == sampled, case
+
+
 def compare_with_samples(tabs, site, api):
     """Send every request of a site untouched and then edited. Return the number of cases, and the refusals by case."""
     count, refusals = 0, {}
@@ -78,7 +85,7 @@ def compare_with_samples(tabs, site, api):
                     if isinstance(untouched, str):
                         refusals[case] = untouched
                     else:
-                        assert untouched == form.run_sample(variables), case
+                        assert_equal(untouched, form.run_sample(variables), case)
     print(f"{count} cases, {len(refusals)} refused")  # noqa: T201 - `pytest -s` shows the figures
     return count, refusals
 

@@ -11,25 +11,10 @@ from apiglot.document.rest.bodies.choices import is_success
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.kubernetes.schema import NO_KEYWORDS
 from apiglot.model.api import MediaType, Operation
-from apiglot.model.media_types import find_syntax
+from apiglot.model.media_types import choose_extension, find_syntax, is_text
 
 _STREAM = re.compile(r"(?:(?<!octet)-stream|json-seq|/stream\+json)\Z")
 """The end of a media type such as `text/event-stream` or `application/vnd.docker.raw-stream`."""
-_TEXT_FORMATS = frozenset({"graphql", "javascript", "json", "jwt", "pem", "sql", "text", "toml", "xml", "yaml"})
-"""A media type with one of these words can be printed, as `application/x-amz-json-1.1` can."""
-_EXTENSIONS = {
-    "application/gzip": "gz",
-    "application/x-gzip": "gz",
-    "application/vnd.ms-excel": "xls",
-    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": "xlsx",
-    "application/vnd.openxmlformats-officedocument.wordprocessingml.document": "docx",
-    "audio/mpeg": "mp3",
-    "image/svg+xml": "svg",
-    "text/plain": "txt",
-}
-"""The common extensions that are not the subtype itself. Python's own table depends on its version and the system."""
-_SHORT_SUBTYPE = re.compile(r"[a-z]+/(?:x-)?([a-z0-9]{2,4})")
-"""A media type whose subtype can serve as an extension: `image/png`, `application/x-tar`."""
 
 
 def list_expected_responses(operation: Operation, samples: BodySamples) -> dict[str, ExpectedResponse | None]:
@@ -63,21 +48,6 @@ def _classify(media: MediaType, *, has_binary_schema: bool) -> ExpectedResponse 
     name = media.name.partition(";")[0].strip().lower()
     if media.stream or _STREAM.search(name) or find_syntax(name) == "json-lines":
         return ExpectedResponse(is_stream=True)
-    if has_binary_schema or not _is_text(name):
-        return ExpectedResponse(file=f"response.{_choose_extension(name)}")
+    if has_binary_schema or not is_text(name):
+        return ExpectedResponse(file=f"response.{choose_extension(name)}")
     return None
-
-
-def _is_text(name: str) -> bool:
-    """Return whether a media type can be printed. So can a name such as `string`, which is no media type."""
-    if name.startswith(("image/", "multipart/")):
-        return False
-    if "/" not in name or find_syntax(name) != "other":
-        return True
-    words = re.split(r"[/.+-]", name)
-    return any(word in _TEXT_FORMATS for word in words)
-
-
-def _choose_extension(name: str) -> str:
-    subtype = _SHORT_SUBTYPE.fullmatch(name)
-    return _EXTENSIONS.get(name, subtype[1] if subtype else "bin")

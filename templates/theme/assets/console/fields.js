@@ -46,7 +46,8 @@ function listSampledFields(place, entries, input, credentials) {
   const [{ name, value, content_type: type, is_file: isFile }] = entries;
   const variable = findVariable(value);
   if (credentials.includes(variable)) {
-    return [createField({ place, name, required: true, isCredential: true, prefix: value.slice(0, -1).join("") }, entries)];
+    const prefix = value.slice(0, -1).join("");
+    return [createField({ place, name, required: true, isCredential: true, prefix }, entries)];
   }
   const own = { place, ...input, name, content_type: type, is_file: isFile };
   // The sample of a body can have a variable for an optional field, such as the file of an upload.
@@ -62,9 +63,12 @@ function listSampledFields(place, entries, input, credentials) {
 function listFieldsIn(place, entries, inputs, credentials = []) {
   const identify = ({ name }) => (place === "header" ? name.toLowerCase() : name);
   const offered = new Map(inputs.filter((input) => input.place === place).map((input) => [identify(input), input]));
-  const sampled = Map.groupBy(entries, identify);
+  const sampled = new Set(entries.map(identify));
   const fields = [];
-  for (const [name, ownEntries] of sampled) fields.push(...listSampledFields(place, ownEntries, offered.get(name), credentials));
+  for (const name of sampled) {
+    const ownEntries = entries.filter((entry) => identify(entry) === name);
+    fields.push(...listSampledFields(place, ownEntries, offered.get(name), credentials));
+  }
   for (const [name, input] of offered) {
     if (!sampled.has(name)) fields.push(createField({ ...input, required: false, isExtra: true }));
   }
@@ -74,7 +78,8 @@ function listFieldsIn(place, entries, inputs, credentials = []) {
 function listPathFields(path, parameters) {
   return listVariables(path).map((variable) => {
     // A document may leave a parameter of its path undeclared.
-    const input = parameters.find((parameter) => parameter.variable === variable) ?? { place: "path", name: variable, variable };
+    const undeclared = { place: "path", name: variable, variable };
+    const input = parameters.find((parameter) => parameter.variable === variable) ?? undeclared;
     const entries = input.literal ? [{ value: [input.literal] }] : [];
     return createField({ ...input, required: true, label: input.name }, entries);
   });
@@ -83,7 +88,9 @@ function listPathFields(path, parameters) {
 function listHeaderFields({ headers, login }, parameters, credentials) {
   const fields = [];
   for (const field of listFieldsIn("header", toEntries(headers), parameters, credentials)) {
-    if (field.name.toLowerCase() !== "authorization") fields.push(field);
+    const name = field.name.toLowerCase();
+    if (name === "content-length") continue; // The browser writes it.
+    if (name !== "authorization") fields.push(field);
     // Many documents declare their token as an ordinary header. A login writes that header itself.
     else if (!login) fields.push({ ...field, isCredential: true });
   }
@@ -102,29 +109,34 @@ function listPartFields(parts, inputs) {
   return listFieldsIn("part", parts.map((part) => ({ ...part, value: [part.value] })), inputs);
 }
 
-function listBodyFields(body, forms, hasPassword) {
+function listBodyFields(body, forms, fileTypes) {
   if (!body) return [];
   const [, inputs = []] = forms.find(([known]) => JSON.stringify(known) === JSON.stringify(body)) ?? [];
   if (body.fields) return listFieldsIn("field", toEntries(body.fields), inputs);
   if (body.parts) return listPartFields(body.parts, inputs);
-  const whole = { place: "body", name: body.content_type, is_secret: hasPassword };
+  const whole = { place: "body", name: body.content_type };
   if (!body.file) return [createField(whole, [{ value: [body.text ?? ""] }])];
-  if (body.file === "body.bin") return [createField({ ...whole, required: true, is_file: true })];
+  if (body.file === "body.bin") {
+    // A sample sends this type in place of a range such as `image/*`.
+    const label = (whole.name === "application/octet-stream" && fileTypes?.join(", ")) || whole.name;
+    return [createField({ ...whole, label, required: true, is_file: true })];
+  }
   // The page has no text that could be sent. The reader chooses a file, or else writes the text.
-  return [createField({ ...whole, name: body.file, is_file: true, group: "body" }), createField({ ...whole, group: "body" })];
+  const either = { ...whole, group: "body" };
+  return [createField({ ...either, name: body.file, is_file: true }), createField(either)];
 }
 
 /** Returns the fields of a request, given the `ConsoleInputs` of its operation. */
 export function listFields(request, inputs) {
   const { parameters = [], path = request.path, credentials = [], forms = [] } = inputs;
-  const createNamed = (variable, facts) => createField({ name: variable, variable, ...facts });
+  const listNamed = (pieces, own) => listVariables(pieces).map((name) => createField({ name, variable: name, ...own }));
   return [
-    ...listVariables(request.server).map((variable) => createNamed(variable, { place: "server", required: true })),
+    ...listNamed(request.server, { place: "server", required: true }),
     // Many APIs take a key as the user, with no password.
-    ...listVariables(request.login ?? []).map((variable) => createNamed(variable, { place: "login", isCredential: true, group: "login" })),
+    ...listNamed(request.login ?? [], { place: "login", isCredential: true, group: "login" }),
     ...listPathFields(path, parameters),
     ...listFieldsIn("query", toEntries(request.query), parameters, credentials),
     ...listHeaderFields(request, parameters, credentials),
-    ...listBodyFields(request.body, forms, inputs.body_has_password),
+    ...listBodyFields(request.body, forms, inputs.file_types),
   ];
 }

@@ -33,7 +33,8 @@ function createControl(field, example) {
   if (field.is_file) return Object.assign(element("input"), { type: "file", multiple: Boolean(field.is_list) });
   const isChoice = field.choices && !field.is_list && !field.isCredential && !field.is_secret;
   if (isChoice) return Object.assign(createMenu(field), { value: field.initial });
-  const control = Object.assign(createTextControl(field), { value: field.initial, dir: "ltr", spellcheck: false, autocapitalize: "off" });
+  const control = createTextControl(field);
+  Object.assign(control, { value: field.initial, dir: "ltr", spellcheck: false, autocapitalize: "off" });
   if (control.type !== "password") control.placeholder = example ?? field.hint ?? "";
   return control;
 }
@@ -43,7 +44,7 @@ function describeList({ name, choices }, labels) {
   return choices ? `${rule}: ${choices.join(", ")}` : rule;
 }
 
-/** Returns a field with its `control`, and the `row` that has it. `example` is the document's value for its variable. */
+/** Returns a field with its `control` and its `row`. `example` is the document's value for its variable. */
 export function addRow(field, labels, example) {
   const isHost = field.variable === "APISERVER";
   const control = createControl(field, isHost ? "https://api.example.com" : example);
@@ -53,7 +54,8 @@ export function addRow(field, labels, example) {
   // A token, user name or password has a translated name. All other names are the API's.
   let word = field.isCredential && labels[field.variable];
   if (isHost) word = "URL";
-  const name = element("div", "", Object.assign(element("label", "", word || element("code", "", field.label)), { htmlFor: control.id }));
+  const label = Object.assign(element("label", "", word || element("code", "", field.label)), { htmlFor: control.id });
+  const name = element("div", "", label);
   if (field.required) name.append(" ", Object.assign(element("span", "mark", labels.required), { ariaHidden: "true" }));
 
   const row = element("div", "row", name, control);
@@ -75,21 +77,23 @@ function listRows(fields, labels) {
   const listOwn = (some) => some.map(({ row }) => row);
   const extra = fields.filter((field) => field.isExtra);
   if (extra.length <= MAX_UNFOLDED) return listOwn(fields);
-  const fold = element("details", "more", element("summary", "", `${labels.optional} (${extra.length})`), ...listOwn(extra));
+  const summary = element("summary", "", `${labels.optional} (${extra.length})`);
+  const fold = element("details", "more", summary, ...listOwn(extra));
   fold.open = extra.some(({ control }) => control.value);
   return [...listOwn(fields.filter((field) => !field.isExtra)), fold];
 }
 
 /** Returns a fieldset for each kind of field. `schemeLinks` lead to the descriptions of the credentials. */
 export function createSections(fields, labels, schemeLinks) {
-  const bySection = Map.groupBy(fields, findSection);
-  return SECTIONS.filter((name) => bySection.has(name)).map((name) => {
+  const isMasked = ({ control }) => control.type === "password";
+  const secret = fields.find((field) => field.isCredential) ?? fields.find(isMasked);
+  return SECTIONS.flatMap((name) => {
+    const own = fields.filter((field) => findSection(field) === name);
+    if (!own.length) return [];
     const legend = element("legend", "", labels[name]);
-    const section = element("fieldset", "", legend, ...listRows(bySection.get(name), labels));
-    if (name === "credential") {
-      legend.append(...schemeLinks.flatMap((link) => [" ", link]));
-      section.append(element("p", "hint", labels.unsaved));
-    }
+    const section = element("fieldset", "", legend, ...listRows(own, labels));
+    if (name === "credential") legend.append(...schemeLinks.flatMap((link) => [" ", link]));
+    if (own.includes(secret)) section.append(element("p", "hint", labels.unsaved));
     return section;
   });
 }

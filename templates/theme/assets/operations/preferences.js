@@ -1,7 +1,8 @@
 // The reader's choices for samples, which the browser remembers. Nothing here reads the page's URL: a link must not be
 // able to send a reader's credentials to another server.
 "use strict";
-{
+// Instant navigation runs this script again for each page, but a tab has one set of choices.
+window.apiglotOperations.preferences = window.apiglotPreferences ??= (() => {
   const KEY = "apiglot.connection.1";
   const MAX_REMEMBERED = 20;
   /** The panels, by the functions that update them. */
@@ -22,7 +23,8 @@
   function store(kind, list) {
     preferred[kind] = list.slice(0, MAX_REMEMBERED);
     try {
-      localStorage.setItem(KEY, JSON.stringify(preferred));
+      // Another tab may have made choices that this one has not taken.
+      localStorage.setItem(KEY, JSON.stringify({ ...preferred, ...load(), [kind]: preferred[kind] }));
     } catch {
       // The choice lasts until the next page.
     }
@@ -39,12 +41,15 @@
   // The reader may choose in another tab, or on a later page and then go back.
   for (const type of ["storage", "pageshow"]) {
     addEventListener(type, () => {
-      preferred = load() ?? preferred;
+      const stored = load() ?? preferred;
+      preferred = window.apiglotPreferences.keepsConnection() ? { ...preferred, languages: stored.languages } : stored;
       updateAll();
     });
   }
 
-  window.apiglotOperations.preferences = {
+  return {
+    /** Returns whether to ignore the server and credentials that are chosen elsewhere. The console replaces it. */
+    keepsConnection: () => false,
     prefer: (kind, key) => store(kind, [...new Set([key, ...preferred[kind]])]),
     /** Returns the choice that the reader made last, or else the first. */
     find: (kind, choices) => preferred[kind].map((key) => choices.find((choice) => choice.key === key)).find(Boolean) ?? choices[0],
@@ -56,4 +61,4 @@
       update();
     },
   };
-}
+})();
