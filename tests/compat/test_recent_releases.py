@@ -285,8 +285,11 @@ def test_a_recorded_paragraph_is_still_translated(built):
 
 
 @of_0_24
-def test_a_hand_written_kind_of_kubernetes_keeps_its_translation(built):
-    assert REVIEWED_FIELD in read_article(built, "authentication/token-review-v1")
+def test_a_hand_written_kind_of_kubernetes_keeps_its_translation_but_not_its_false_operations(built):
+    article = read_article(built, "authentication/token-review-v1")
+
+    assert REVIEWED_FIELD in article
+    assert ("POST" in article, "GET" in article) == (True, False)
 
 
 @of_0_24

@@ -22,6 +22,7 @@ from apiglot.changes.schemas.unreferenced import compare_unreferenced_subtypes
 from apiglot.changes.verdicts.causes import hide_implied_changes
 from apiglot.model.api import Api, Source, Tag
 from apiglot.model.views.idioms import resolve_idioms
+from apiglot.model.views.unserved import omit_unserved_operations
 
 
 def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), search: bool = True) -> Iterator[Change]:
@@ -36,7 +37,7 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
     if base == revision:
         return
     # Bring both models into one form, so that only differences in meaning remain.
-    base, revision = blank_unread_defaults(base, revision)
+    base, revision = blank_unread_defaults(omit_unserved_operations(base), omit_unserved_operations(revision))
     base = resolve_idioms(base, moves_enums=False)
     revision = resolve_idioms(revision, moves_enums=False)
     inheritance = Inheritance(align_alternatives(base, revision), revision)

@@ -27,6 +27,7 @@ def select_handwritten(api: Api, is_handwritten: Callable[[EntryPath], bool]) ->
         common=tuple(page for page in api.common if not page.source),
         standalone_operations=tuple(operations),
         parameters=tuple(parameters),
+        unserved_requests=api.unserved_requests,
     )
 
 

@@ -89,6 +89,7 @@ def merge_import(  # noqa: PLR0913 - only an import into a project has overlays
         sorts_operations=current.sorts_operations,
         group_additions=current.group_additions,
         kinds_with_sets=current.kinds_with_sets,
+        unserved_requests=current.unserved_requests,
     )
     api = record_urls(sort_model(merged), current)
     return MergedModel(api, added, replaced_sources, handwritten, frozenset(replacement_keys.values()))

@@ -4,14 +4,17 @@ import pytest
 import yaml
 from apiglot.errors import ModelError
 from apiglot.model.api import Resource
-from apiglot.model.paths import Stems
+from apiglot.model.paths import Stems, to_kebab_case
 from apiglot.model.storage.files import load_model
+from apiglot.model.views.unserved import omit_unserved_operations
 from apiglot.project import Project
 
 from tests.support.data_folder import require_data
 
 WATCHES = {"watch", "watchlist"}
 STRATEGIC_PATCH = "application/strategic-merge-patch+json"
+EVICTION = "namespaces/{namespace}/pods/{name}/eviction"
+WITHOUT_LIST = ["delete", "deletecollection", "get", "patch", "post", "put"]
 PROXY = {"proxy", "proxy/{path}"}
 OF_POD = {"attach", "binding", "dynamic", "ephemeralcontainers", "eviction", "exec", "log", "portforward", "resize"}
 DIFFERENT_KINDS = {
@@ -22,25 +25,17 @@ DIFFERENT_KINDS = {
     "v1 Service": PROXY,
     "v1 ServiceAccount": {"token"},
     "certificates.k8s.io/v1 CertificateSigningRequest": {"approval"},
-    # Their Delete has another response than that of v1, and kinds.yaml has one entry for all versions.
-    "resource.k8s.io/v1beta2 DeviceTaintRule": {"DELETE /apis/resource.k8s.io/v1beta2/devicetaintrules/{name}"},
-    "resource.k8s.io/v1alpha3 DeviceTaintRule": {"DELETE /apis/resource.k8s.io/v1alpha3/devicetaintrules/{name}"},
 }
-"""The subresources and requests in which a kind differs from the document."""
+"""The subresources in which a kind differs from the document."""
 
 
 def load_operations(operations, *, group="coordination.k8s.io", kind="Lease", sets=None):
     page = {"group": group, "version": "v1", "kind": kind, "plural": f"{kind.lower()}s", "scope": "Namespaced"}
     page |= {"operations": operations, "definitions": [{"name": kind}]}
-    path = f"{group.partition('.')[0] or 'core'}/{kind.lower()}-v1.yaml"
+    path = f"{group.partition('.')[0] or 'core'}/{to_kebab_case(kind)}-v1.yaml"
     files = {path: yaml.safe_dump(page), "operations.yaml": yaml.safe_dump({"sets": sets or {}})}
-    (resource,) = load_model(files).resources
+    (resource,) = omit_unserved_operations(load_model(files)).resources
     return {operation.id: operation for operation in resource.operations}
-
-
-def has_usual_operations(page):
-    usual_actions = {"list", "post", "get", "put", "patch", "delete"}
-    return isinstance(page, Resource) and usual_actions <= {operation.action for operation in page.operations}
 
 
 def write_by_hand(resource):
@@ -73,17 +68,17 @@ def describe_operations(api, resource):
 @pytest.mark.data
 def test_the_set_kubernetes_equals_the_document_of_1_38():
     real = Project.from_sources(require_data("kubernetes/upstream/kubernetes-1.38-swagger.json")).api
-    kinds = {stem: page for stem, page in Stems(real).pages(real) if has_usual_operations(page)}
+    kinds = {stem: page for stem, page in Stems(real).pages(real) if isinstance(page, Resource)}
 
     different = {}
     for stem, kind in kinds.items():
-        written = load_model({f"{stem}.yaml": write_by_hand(kind)})
+        written = omit_unserved_operations(load_model({f"{stem}.yaml": write_by_hand(kind)}))
         ours, theirs = describe_operations(written, written.resources[0]), describe_operations(real, kind)
         requests = [request for request in ours | theirs if ours.get(request) != theirs.get(request)]
         if requests:
             different[str(kind.gvk)] = {request.rpartition("{name}")[2].strip("/") or request for request in requests}
 
-    assert (len(kinds), different) == (89, DIFFERENT_KINDS)
+    assert (len(kinds), different) == (97, DIFFERENT_KINDS)
 
 
 def test_standard_gives_a_kind_of_kubernetes_its_real_operations_without_the_watches():
@@ -107,6 +102,28 @@ def test_a_namespace_gets_no_delete_collection_unless_an_author_wrote_one(group,
     actions = {operation.action for operation in load_operations(operations, group=group, kind="Namespace").values()}
 
     assert ("deletecollection" in actions) is has_it
+
+
+@pytest.mark.parametrize(
+    ("group", "kind", "operations", "actions"),
+    [
+        ("authorization.k8s.io", "LocalSubjectAccessReview", "kubernetes", ["post"]),
+        ("", "Binding", {"extends": "standard", "drop": ["list"], "all": {"summary": "Bind"}}, ["post"]),
+        ("", "Binding", {"extends": "standard", "change": {"read": {"path": "<<base>>/ours"}}}, ["get", "post"]),
+        ("example.com", "TokenReview", {"extends": "standard", "drop": ["list", "list-all-namespaces"]}, WITHOUT_LIST),
+        ("policy", "Eviction", "standard", []),
+        (
+            "policy",
+            "Eviction",
+            {"extends": "standard", "change": {"create": {"path": f"/api/v1/{EVICTION}"}}},
+            ["post"],
+        ),
+    ],
+)
+def test_a_kind_gets_only_the_operations_that_exist_or_that_its_author_stated(group, kind, operations, actions):
+    served = load_operations(operations, group=group, kind=kind)
+
+    assert actions == sorted(operation.action for operation in served.values())
 
 
 def test_a_custom_resource_in_a_group_of_kubernetes_keeps_its_operations():

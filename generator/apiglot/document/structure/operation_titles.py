@@ -10,7 +10,8 @@ from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
 from apiglot.document.nodes import Phrase
 from apiglot.kubernetes.commands import subresource_path
-from apiglot.model.api import Operation, Parameter, Resource, Response
+from apiglot.model.api import Api, Operation, Parameter, Resource, Response
+from apiglot.model.types import GroupVersionKind
 
 _PLAIN = {
     "post": phrases.CREATE,
@@ -141,3 +142,18 @@ def operation_anchors(resource: Resource, parameters: Mapping[str, Parameter]) -
         yield f"{anchor}-body"
         yield from (parameter_anchor(anchor, parameters[key]) for key in operation.parameters)
         yield from (response_anchor(anchor, response) for response in operation.responses)
+
+
+def find_unserved_anchors(api: Api, served: Api) -> dict[GroupVersionKind, list[str]]:
+    """Return the anchors that each kind's page would lose with the operations that `served` lacks."""
+    parameters = {parameter.key: parameter for parameter in api.parameters}
+    lost_anchors = {}
+    for resource, shown in zip(api.resources, served.resources, strict=True):
+        if len(shown.operations) == len(resource.operations):
+            continue
+        kept = set(operation_anchors(shown, parameters))
+        anchors = [anchor for anchor in operation_anchors(resource, parameters) if anchor not in kept]
+        if not shown.operations:
+            anchors.append("Operations")  # The heading goes with the last operation.
+        lost_anchors[resource.gvk] = anchors
+    return lost_anchors

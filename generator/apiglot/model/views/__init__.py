@@ -6,6 +6,7 @@
     patched_parts.py the parts that go with a patch; removed_values.py finds the defaults and examples among them
     restoring.py     the types that published parts need from the file of a withheld type
     narrowing.py     the subtypes that withhold a field of their parent; nested_objects.py finds refined objects
+    unserved.py      the operations of a set that a kind of Kubernetes lacks
     handwritten.py   what an import would have filled in, such as the inherited fields of a subtype
     object_rules.py  the rules on a whole object that a subtype inherits
     servers.py       the `servers` setting, and the choice between HTTP and HTTPS
