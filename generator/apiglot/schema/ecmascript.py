@@ -1,6 +1,7 @@
 r"""Match the patterns of a REST API, which are ECMAScript, with RE2.
 
-The dialects agree on most syntax. RE2 lacks `\u0400`, and its `\s` is only ASCII, so those are rewritten:
+The dialects agree on most syntax. RE2 lacks `\u0400` and `\p{Script=Greek}`, and its `\s` is only ASCII, so those are
+rewritten:
 
 >>> convert_pattern(r"^[\u0400-\u04FF]+$")
 '^[\\x{400}-\\x{4ff}]+$'
@@ -9,20 +10,26 @@ RE2 cannot read a lookahead, a back reference or half a surrogate pair. Such a p
 """
 
 import re
+import struct
 import sys
 from functools import lru_cache
 
 from apiglot.schema.patterns import matches
+from apiglot.schema.unicode_properties import convert_property
 
 _ESCAPE = re.compile(
     r"\\u(?P<high>[dD][89abAB][0-9a-fA-F]{2})\\u(?P<low>[dD][c-fC-F][0-9a-fA-F]{2})"  # `\uD83E\uDD94`
     r"|\\u(?P<unit>[0-9a-fA-F]{4})"  # `\u0400`
     r"|\\u\{(?P<point>[0-9a-fA-F]+)\}"  # `\u{1F994}`
+    r"|\\(?P<sign>[pP])\{(?P<property>[\w=]+)\}"  # `\p{Script=Hangul}`
+    r"|\\x\{[0-9a-fA-F]+\}"  # RE2's own `\x{400}`
     r"|\\."  # Any other escape, so that `\\u0400` is no letter.
 )
-_CLASS_OR_ESCAPE = re.compile(rf"(?P<members>\[\^?+\]?+(?:\[:\w+:\]|\\.|[^\]\\])*+\]?)|{_ESCAPE.pattern}")
+CLASS_OR_ESCAPE = re.compile(rf"(?P<members>\[\^?+\]?+(?:\[:\w+:\]|\\.|[^\]\\])*+\]?)|{_ESCAPE.pattern}")
 """Matches `[^a-z\\]]` or an escape outside a class. A class ends where RE2 ends it, so `[]a[:digit:]]` is one."""
 _SURROGATES = range(0xD800, 0xE000)
+_BEYOND_16_BITS = re.compile("[\U00010000-\U0010ffff]")
+_NEEDS_UNICODE_FLAG = re.compile(r"\\[pPu]\{")
 
 # Both lists of members start and end with a class, since a hyphen beside one is literal: `[a-z\s-_]` has no range.
 _SPACES = r"\s\v\x{feff}\p{Z}"
@@ -34,14 +41,30 @@ _MEMBERS = {r"\s": _SPACES, r"\S": _NON_SPACES}
 
 
 def matches_rest(pattern: str, text: str) -> bool | None:
-    """Return whether an ECMAScript pattern matches anywhere in a string, or None if RE2 cannot tell."""
-    return matches(convert_pattern(pattern), text)
+    r"""Return whether an ECMAScript pattern matches anywhere in a string, or None if that cannot be told.
+
+    A document does not say whether its patterns have the `u` flag. Without it, an emoji is two UTF-16 code units, and
+    matches `^[\u0020-\uFFFF]+$`. So a text is refused only if both readings refuse it.
+    """
+    converted = convert_pattern(pattern)
+    is_match = matches(converted, text)
+    if is_match is not False or _NEEDS_UNICODE_FLAG.search(pattern):
+        return is_match
+    code_units = _BEYOND_16_BITS.sub(_split_into_surrogates, text)
+    if code_units == text or matches(converted, code_units) is False:
+        return False
+    return None
+
+
+def _split_into_surrogates(character: re.Match[str]) -> str:
+    high, low = struct.unpack(">HH", character[0].encode("utf-16-be"))
+    return chr(high) + chr(low)
 
 
 @lru_cache(maxsize=1024)
 def convert_pattern(pattern: str) -> str:
     """Return an ECMAScript pattern in RE2's syntax."""
-    return _CLASS_OR_ESCAPE.sub(_convert_class_or_escape, pattern)
+    return CLASS_OR_ESCAPE.sub(_convert_class_or_escape, pattern)
 
 
 def _convert_class_or_escape(token: re.Match[str]) -> str:
@@ -56,6 +79,8 @@ def _convert_escape(escape: re.Match[str]) -> str:
     """Return an escape as RE2 spells it inside a class."""
     if character := _decode_escape(escape):
         return rf"\x{{{ord(character):x}}}"
+    if escape["property"]:
+        return rf"\{escape['sign']}{{{convert_property(escape['property'])}}}"
     return _MEMBERS.get(escape[0], escape[0])
 
 

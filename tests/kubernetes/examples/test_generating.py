@@ -7,7 +7,8 @@ import yaml
 from apiglot.kubernetes.examples.skeleton import build_skeleton
 from apiglot.model.api import Definition, Keywords, RequiredSet, Union, Validation
 from apiglot.model.types import Json, parse_type
-from apiglot.schema.patterns import matches, sample_string
+from apiglot.schema.pattern_samples import sample_string
+from apiglot.schema.patterns import matches
 
 from tests.document.builders import definition, field, operation, resource
 from tests.kubernetes.examples.manifests import FREE, example_of, parsed, spec

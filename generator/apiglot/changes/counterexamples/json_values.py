@@ -16,7 +16,7 @@ from typing import Any
 
 from apiglot.changes.counterexamples.sampling import UNKNOWN_FIELD, BudgetError
 from apiglot.changes.schemas.strings import MAX_LENGTH
-from apiglot.schema.patterns import sample_string
+from apiglot.schema.pattern_samples import sample_string
 from apiglot.schema.raw_keywords import JsonSchema
 from apiglot.schema.scalars import REST_SAMPLES, iter_numbers, iter_resized
 from apiglot.schema.validation import is_valid, list_property_schemas

@@ -25,7 +25,7 @@ from apiglot.kubernetes.cel.syntax import parse_literal, parse_string, tokenize,
 from apiglot.kubernetes.validation.repair import apply_literals
 from apiglot.kubernetes.validation.validator import Result, Validator
 from apiglot.model.types import AnyType, Array, IntOrString, Json, Map, Object, Ref
-from apiglot.schema.patterns import sample_string
+from apiglot.schema.pattern_samples import sample_string
 from apiglot.schema.scalars import iter_numbers
 
 _MAX_ITEMS = 300

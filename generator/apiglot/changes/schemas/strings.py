@@ -11,8 +11,7 @@ from itertools import chain, product
 from typing import Any
 
 from apiglot.changes.schemas.nodes import SchemaNode
-from apiglot.schema.ecmascript import list_escaped_characters
-from apiglot.schema.patterns import OPCODES, parse_pattern, sample_string
+from apiglot.schema.pattern_samples import OPCODES, list_named_characters, parse_pattern, sample_string
 from apiglot.schema.scalars import SAMPLES, iter_resized
 
 MAX_LENGTH = 10_000
@@ -153,7 +152,7 @@ def iter_strings(node: SchemaNode, literals: Iterable[str], lengths: Iterable[in
     yield from ("", *words, *(literal + seed for literal in literals))
     padded = seed.ljust(min(min_length, MAX_LENGTH), seed[-1])
     # Mutate the sample by one character: at its end, at its start, after it, and between two copies.
-    named_characters = pattern + list_escaped_characters(pattern)
+    named_characters = pattern + list_named_characters(pattern)
     for character in dict.fromkeys(_CHARACTERS + named_characters):
         yield from (padded[:-1] + character, character + padded[1:], padded + character, padded + character + seed)
     yield from SAMPLES.values()

@@ -9,7 +9,7 @@ from functools import lru_cache
 from typing import Any
 
 from apiglot.kubernetes.cel.syntax import parse_literal, parse_string, tokenize, unescape_field
-from apiglot.schema.patterns import sample_string
+from apiglot.schema.pattern_samples import sample_string
 
 Route = tuple[str | int | None, ...]
 """The field names and indexes that lead from `self` to a part of it. None stands for each item of a list."""

@@ -16,7 +16,7 @@ from apiglot.kubernetes.validation.raw_schemas import iter_nested_rules
 from apiglot.kubernetes.validation.validator import Validator
 from apiglot.model.api import Definition
 from apiglot.schema.formats import matches_format
-from apiglot.schema.patterns import sample_string
+from apiglot.schema.pattern_samples import sample_string
 from apiglot.schema.scalars import iter_resized
 
 DEFAULT_NAME = "example"

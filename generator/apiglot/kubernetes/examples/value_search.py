@@ -26,7 +26,7 @@ from apiglot.kubernetes.validation.validator import Result, Validator
 from apiglot.model.api import Definition, Field, Keywords, Number
 from apiglot.model.order import used_types
 from apiglot.model.types import Array, IntOrString, Map, OneOf, Ref, Scalar, Type, iter_references
-from apiglot.schema.patterns import sample_string
+from apiglot.schema.pattern_samples import sample_string
 from apiglot.schema.scalars import COMMON_STRINGS, SAMPLES, iter_numbers, iter_resized
 
 SAMPLE_WORD = "example"

@@ -21,7 +21,7 @@ from apiglot.document.rest.bodies.values import ValueComposer
 from apiglot.model.api import Field, Keywords
 from apiglot.model.types import AnyType, Array, Map, Object, Ref, Type
 from apiglot.schema.conversion import Converter
-from apiglot.schema.patterns import sample_string
+from apiglot.schema.pattern_samples import sample_string
 
 MAX_NESTED_LINES = 60
 """The lines that a sample may have in addition to one for each top-level field."""

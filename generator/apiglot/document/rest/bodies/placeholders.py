@@ -10,7 +10,7 @@ from typing import Any
 
 from apiglot.document.rest.bodies.shapes import Shape
 from apiglot.model.types import Scalar
-from apiglot.schema.patterns import sample_string
+from apiglot.schema.pattern_samples import sample_string
 from apiglot.schema.scalars import REST_SAMPLES, iter_numbers, iter_resized
 
 FILE_PLACEHOLDER = "<file>"

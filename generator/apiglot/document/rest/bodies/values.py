@@ -32,7 +32,7 @@ from apiglot.model.api import Definition, Field, Keywords
 from apiglot.model.types import AnyType, Array, Json, Map, Object, Ref, Type, iter_references
 from apiglot.schema.conversion import Converter
 from apiglot.schema.ecmascript import matches_rest
-from apiglot.schema.patterns import sample_string
+from apiglot.schema.pattern_samples import sample_string
 from apiglot.schema.validation import RestValidator
 
 MAX_LINES = 60
