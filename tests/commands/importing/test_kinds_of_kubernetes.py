@@ -38,7 +38,7 @@ def describe_server(kind, requests):
 @pytest.fixture
 def site(project, apiglot):
     site = Site(project, apiglot)
-    site.write("apiglot.yml", "title: Cluster\nlocales: [en]\ncommit_pages: true\n")
+    site.write("apiglot.yml", "title: Cluster\nlocales: [en]\n")
     return site
 
 
@@ -87,6 +87,7 @@ def test_overlays_pages_and_links_can_still_name_an_operation_that_a_kind_lacks(
     site.write(f"model/{REVIEW_FILE}", format_kind(REVIEW))
     site.write(f"model/overlay/{REVIEW_FILE}", "texts: {listAuthenticationV1TokenReview: Our list.}\n")
     site.write("model/overlay/parameters.yaml", "texts: {limit: Our limit.}\n")
+    site.write("docs/en/paging.md", '# Paging\n\n`limit`\n--8<-- "en/_partials/open/limit.md"\n')
 
     site.run("sync")
 
