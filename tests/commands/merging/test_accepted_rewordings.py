@@ -120,6 +120,19 @@ def test_a_merge_of_two_edits_is_not_the_edit_of_either_author(lamps, way):
     assert lamps.published is None
 
 
+def test_that_holds_for_a_field_that_one_branch_has_renamed(lamps):
+    def rename_and_change():
+        lamps.change("name: part", "name: piece")
+        lamps.change("Includes", "Excludes")
+        lamps.translate("Изключва светещите лампи. Проверява се всяка минута.")
+
+    lamps.diverge(rename_and_change, lambda: lamps.change("evry", "no"), "merge")
+
+    assert "may predate the last edit" in lamps.accept("It is checked no minute.")
+    assert lamps.published is None
+    assert "merge" not in (lamps.folder / "locales/common.pot").read_text()
+
+
 @choose_ways(5)
 def test_a_merge_does_not_make_another_writers_edit_the_authors(lamps, way):
     lamps.reword("evry", "every")

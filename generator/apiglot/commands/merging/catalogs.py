@@ -26,6 +26,7 @@ from apiglot.files.plan import read_files, read_tree, relative_path
 from apiglot.i18n.catalogs.folder import Catalogs, Layout, restore_authors
 from apiglot.i18n.catalogs.round_trips import restore_review_states
 from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.merging.last_edits import FROM_ONE_BRANCH
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import format_entry, format_po, read_po, read_po_with_duplicates
 from apiglot.i18n.po.stored_entries import interpret_entry, prepare_entries
@@ -138,7 +139,9 @@ def _merge_pot(conflict: Conflict) -> bytes:
         on_both_sides = set(our_paths) & set(their_paths)
         removed = set(list_paths(base, entry)) - on_both_sides
         united = dict.fromkeys((*our_paths, *their_paths))
-        return replace(entry, references=tuple(path for path in united if path not in removed))
+        merged = replace(entry, references=tuple(path for path in united if path not in removed))
+        has_new_path = not set(merged.references).issubset(list_paths(base, entry))
+        return merged.with_notes(FROM_ONE_BRANCH) if has_new_path else merged
 
     return format_po(merge_versions(base, ours, theirs).mapped(merge_paths)).encode()
 

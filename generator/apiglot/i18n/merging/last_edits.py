@@ -12,7 +12,11 @@ from msgspec.structs import replace
 
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.merging.predecessors import list_places
 from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
+
+FROM_ONE_BRANCH = "Changed on one side of a merge."
+"""A note in a POT file whose conflict `sync` has resolved, until the update that follows rewrites the file."""
 
 
 def read_replaced_texts(pots: Iterable[Catalog]) -> dict[MessageKey, str]:
@@ -24,26 +28,15 @@ def read_replaced_texts(pots: Iterable[Catalog]) -> dict[MessageKey, str]:
 
 
 def find_merged_messages(old: Iterable[PoEntry], messages: Iterable[Message]) -> set[MessageKey]:
-    """Return the messages of each description for which the `old` POT entries have the texts of two branches.
+    """Return the messages of each description that has a `FROM_ONE_BRANCH` entry in the `old` POT files.
 
-    A new text there combines the branches, and is nobody's edit: one of its sentences may have changed its meaning
+    A new text there combines two branches, and is nobody's edit: one of its sentences may have changed its meaning
     before its author reworded it.
     """
-    msgids: dict[tuple[str, str], str] = {}
-    merged_places = set()
-    for entry in old:
-        for reference in entry.references:
-            place, _, block = reference.rpartition(":")
-            if block.isdecimal() and msgids.setdefault((entry.msgctxt, reference), entry.msgid) != entry.msgid:
-                merged_places.add(place)
+    merged_places = set(list_places(entry for entry in old if entry.has_note(FROM_ONE_BRANCH)))
     if not merged_places:
         return set()
-
-    merged = set()
-    for message in messages:
-        if any(reference.rpartition(":")[0] in merged_places for reference in message.references):
-            merged.add(message.key)
-    return merged
+    return {message.key for message in messages if not merged_places.isdisjoint(list_places([message]))}
 
 
 def set_replaced_texts(pots: Iterable[Catalog], texts: Mapping[MessageKey, str]) -> tuple[Catalog, ...]:

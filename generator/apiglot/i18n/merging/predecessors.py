@@ -64,7 +64,7 @@ def find_predecessors(old: Iterable[PoEntry], messages: Iterable[Message]) -> di
     for place in before:
         places_in_any_version.setdefault(drop_version(place), []).append(place)
 
-    changed_places = _list_places(message for message in messages if message.key not in old_keys)
+    changed_places = list_places(message for message in messages if message.key not in old_keys)
     # A predecessor at the same path goes before one from another API version.
     changed_places.sort(key=lambda place: place not in before)
 
@@ -100,8 +100,8 @@ def _pair_moved_blocks(
     entries = [entry for entry in old if is_page_text(entry.key) and entry.msgctxt != PAGE_TEXT]
     # A page that is gone may be withheld, so its wording passes on only if some of its texts have moved as they are.
     # moved_pages.py has given those their new msgctxt, but they still have their old references.
-    continued = {tuple(_list_places([entry])) for entry in entries if entry.msgctxt in contexts}
-    removed = [entry.key for entry in entries if entry.key not in keys and tuple(_list_places([entry])) in continued]
+    continued = {tuple(list_places([entry])) for entry in entries if entry.msgctxt in contexts}
+    removed = [entry.key for entry in entries if entry.key not in keys and tuple(list_places([entry])) in continued]
     for context, added in groupby((key for key in keys if key not in paired), key=itemgetter(0)):
         # Of equal texts, that of the same page wins.
         yield from find_closest(added, sorted(removed, key=lambda key: key[0] != context))
@@ -112,7 +112,7 @@ def _list_texts_only_in(blocks: Blocks, other: Blocks) -> list[PlacedText]:
     return [(place, key) for place in blocks if place not in other for key in blocks[place].values()]
 
 
-def _list_places(messages: Iterable[Message | PoEntry]) -> list[str]:
+def list_places(messages: Iterable[PoEntry | Message]) -> list[str]:
     """Return the distinct paths of the descriptions that have the messages: `Lamp/watts` for `Lamp/watts:2`."""
     places = []
     for message in messages:
