@@ -30,6 +30,11 @@ test: setup ## run the tests in memory, the snapshots, this site's tests, and th
 test-site: setup ## build a copy of the site and test it, in a browser too if Chromium is installed
 	@$(BIN)/python -m pytest tests/repository/test_site.py tests/browser/test_delivered_site.py $(ARGS)
 
+.PHONY: content
+content: $(VENV)/.runtime ## give the site its own repository in DIR=../reference, without the program
+	@test -n "$$DIR" || { echo "Name a new folder outside this clone: make $@ DIR=../reference" >&2; exit 2; }
+	@$(BIN)/python -m tools.content -- "$$DIR"
+
 check: setup ## check the program's formatting, lint, types and import layers
 	@failed=; for each in "ruff format --check ." "ruff check ." mypy "mypy tools" lint-imports; do \
 		echo "== $$each"; $(BIN)/$$each || failed="$$failed, $$each"; done; \
@@ -48,11 +53,11 @@ help:
 		/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
 
 # These targets start many Python processes. Let them cache bytecode, even if the environment disables that.
-site serve diff check docs golden test test-site test-full test-next-python test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
+site serve diff content check docs golden test test-site test-full test-next-python test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
 
 ##@ Changing Apiglot
 
-setup: $(VENV)/.ready ## install the development tools into .venv; site, serve, diff and wheel do not need them
+setup: $(VENV)/.ready ## install the development tools into .venv; site, serve, diff, content and wheel do not need them
 
 docs: setup ## regenerate the manual's reference pages, the editors' schemas, the built-in catalogs, and the site's catalogs and pages
 	@$(BIN)/python -m tools.reference_pages

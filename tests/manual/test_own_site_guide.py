@@ -1,6 +1,5 @@
 """The guide "Make this site yours" gives a complete site in a copy of this repository."""
 
-import re
 import shutil
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
@@ -8,12 +7,10 @@ from urllib.parse import unquote, urlsplit
 import lxml.html
 import pytest
 from apiglot import Project
-from apiglot.files.plan import read_tree
 from apiglot.listing.translated_pages import compute_checksum, read_checksum, read_front_matter
 
-from tests.support.git_commands import git
 from tests.support.guide_runner import ROOT, Reader
-from tests.support.own_site import LOGO, make_site_yours, read_steps, remove_guides_from_home_pages
+from tests.support.own_site import LOGO, make_site_yours, read_steps
 from tools.pictures.sites import copy_sample
 
 LOCALES = ("en", "uk", "ko")
@@ -110,42 +107,3 @@ def test_the_recipes_take_effect(project: Path, tmp_path: Path):
     assert home.xpath("//article//a[@href='reference/storage/csi-driver-v1/']")
     assert ["https://github.com/acme/storage/edit/main/docs/uk/index.md"] == home.xpath("//a[@rel='edit']/@href")
     assert {"Container Storage Interface"} == set(driver.xpath("//abbr/@title"))
-
-
-def test_the_content_alone_gives_the_same_reference_and_takes_corrections(tmp_path: Path):
-    clone, content = tmp_path / "apiglot", tmp_path / "reference"
-    copy_sample(clone)
-    (clone / ".github").mkdir()
-    for name in ("LICENSE", "NOTICE", ".github/acknowledgements.yml"):
-        shutil.copy(ROOT / name, clone / name)
-    maintainer = Reader(clone, in_process=True)
-    maintainer.commit()
-    old = git(clone, "rev-parse", "HEAD").strip()
-    maintainer.run("git switch -qc edits\necho '# An edit before the move.' >> model/parameters.yaml")
-    maintainer.commit()
-    copy_content, take_corrections = read_steps("content-only")
-
-    owner = Reader(tmp_path, in_process=True)
-    owner.follow(copy_content)
-    settings = content / "mkdocs.yml"
-    settings.write_text(re.sub(r" *custom_dir: .*\n", "", settings.read_text(encoding="utf-8")), encoding="utf-8")
-    remove_guides_from_home_pages(content, dict.fromkeys(LOCALES, "API"))
-    owner.run("apiglot sync\napiglot check")
-    assert owner.output.endswith("no errors\n")
-    owner.commit()
-    owner.run("apiglot diff main... --ack .github/acknowledgements.yml\napiglot build --strict")
-
-    generated = [f"docs/{locale}/{folder}" for locale in LOCALES for folder in ("reference", "_partials")]
-    assert read_tree(clone, *generated) == read_tree(content, *generated) != {}
-    assert [] == list(content.glob("site/*/guides"))
-
-    git(clone, "switch", "-q", "main")
-    model = clone / "model/parameters.yaml"
-    model.write_text(model.read_text(encoding="utf-8").replace("Restricts the", "Limits the"), "utf-8")
-    maintainer.run("apiglot sync")
-    maintainer.commit()
-    new = git(clone, "rev-parse", "HEAD").strip()
-    owner.run(take_corrections.text.replace("OLD", old).replace("NEW", new) + "apiglot sync\n")
-
-    assert git(content, "status", "--porcelain", "model")
-    assert read_tree(clone, *generated) == read_tree(content, *generated)

@@ -81,19 +81,24 @@ def _find_clone(origin: dict[str, Any], repository: Path) -> Path | None:
     return folder if (folder / ".git").exists() and not is_in_checkout else None
 
 
-def _pin_clone(clone: Path) -> InstallSource:
-    """Pin a clone's commit at one of its remotes. A remote that is known to have the commit is preferred."""
+def find_remote(clone: Path, commit: str) -> tuple[str, bool]:
+    """Return the HTTPS URL of a remote, or "", and whether it is known to have a commit. One that has is preferred."""
     urls = _list_remotes(clone)
-    commit = read_head(clone) if urls else ""
-    if not commit:
+    for name, url in urls.items():
+        if _has_commit(clone, name, commit):
+            return url, True
+    return next(iter(urls.values()), ""), False
+
+
+def _pin_clone(clone: Path) -> InstallSource:
+    """Pin a clone's commit at one of its remotes."""
+    commit = read_head(clone)
+    url, is_pushed = find_remote(clone, commit) if commit else ("", False)
+    if not url:
         return InstallSource()
 
     caveats = []
-    preferred = next((name for name in urls if _has_commit(clone, name, commit)), None)
-    if preferred:
-        url = urls[preferred]
-    else:
-        url = next(iter(urls.values()))
+    if not is_pushed:
         caveats.append(f"{clone} knows of no branch of {url} with that commit. Push the commit if it is not there.")
     if list_changed_files(clone, "HEAD"):
         caveats.append(f"That commit lacks the uncommitted changes in {clone}.")
