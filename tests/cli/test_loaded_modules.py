@@ -42,6 +42,7 @@ def test_a_project_with_a_crd_loads_at_most_the_importer(tmp_path):
 
     assert "apiglot.commands.checking.runner" in loaded
     assert loaded & OPTIONAL == set()
+    assert loaded & {"apiglot.text.page_msgids", "apiglot.text.page_blocks", "apiglot.workspace.page_texts"} == set()
 
 
 def test_a_hand_written_project_loads_no_optional_part(tmp_path):

@@ -150,6 +150,24 @@ def test_a_withheld_page_reaches_no_catalog_and_no_model(project, server):
     assert find_entry(project, "merger.md", withheld) is None
 
 
+def test_pages_that_the_environment_withholds_stop_the_update(project):
+    write_files(project, {"mkdocs.en.yml": "draft_docs: !ENV [DRAFTS, plans.md]\n"})
+    write_guides(project, {"plans.md": "We buy a rival.\n"})
+    before = contents(project / "locales")
+
+    assert "only a build knows `draft_docs` in mkdocs.en.yml" in run(project, "sync", code=3)
+    assert before == contents(project / "locales")
+    assert "mkdocs-config-invalid" in list_findings(project, code=1)
+
+
+def test_a_doubt_withdraws_a_translation_also_after_a_rename(project):
+    translate(project, {RETRY: UKRAINIAN[RETRY]}, fuzzy=True, comment="Doubtful: it says the opposite")
+    configure(project, translations={"pages": ["guides/"], "publish_drafts": True})
+    edit_guides(project, {"fees.md": None, "prices.md": FEES})
+
+    assert UKRAINIAN.keys() - {RETRY} == list_shown(project, "prices.md").keys()
+
+
 def test_a_file_of_the_language_wins_and_a_new_language_needs_one_sync(project):
     write_files(project, {"docs/uk/guides/fees.md": "# Тарифи\n"})
     configure(project, locales=["en", "uk", "de"], translations={"pages": ["*.md"]})

@@ -19,6 +19,7 @@ from apiglot.text.translated.page_rewriting import rewrite_page
         ("Send  the key. <!-- ask about\nthe outage -->", ["Send the key."]),
         ("<!-- new --> Pickups are free.", ["Pickups are free."]),
         ("{#\nA note.\n\nAnother.\n#}\n\nShown.", ["Shown."]),
+        ("Write `{% if a %}` first.", ["Write `{% if a %}` first."]),
         ("{% if a %}\nFree.\n{% endif %}", ["Free."]),
     ],
 )
@@ -37,6 +38,7 @@ def test_each_block_is_one_message(markdown: str, msgids: list[str]):
         "$$ price = base $$",
         "## About {{ name }}",
         "Pickups are free{% if internal %} until the merger{% endif %}.",
+        "Use `a{% if b %}` or the new `c{% endif %}`.",
         "Free {# for now #} today.",
         "[`Lamp`][lamps.Lamp] :material-check: ++ctrl+c++",
     ],

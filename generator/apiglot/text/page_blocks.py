@@ -167,7 +167,9 @@ class _BlockFinder:
         lines = _FOOTNOTE.sub("\n* ", text).split("\n")
         for preprocessor in self._parser.preprocessors:
             lines = preprocessor.run(lines)
-        yield from self._walk(self._parser.parser.parseDocument(lines).getroot())
+        root = Element("div")
+        self._parser.parser.parseChunk(root, "\n".join(lines))
+        yield from self._walk(root)
         # Only now are indented code and HTML blank, which can have samples of admonitions.
         for match in _TITLE.finditer(self._page):
             if title := self._create_title(match):

@@ -15,8 +15,10 @@ CODE_SPAN = r"(?P<code>(?<![`\\])(?P<ticks>`+)(?!`).+?(?<!`)(?P=ticks)(?!`))"
 _LINE_BREAK = re.compile(r"[ \t]*\n[ \t]*")
 _COMMENT = re.compile(rf"{CODE_SPAN}|<!--.*?-->")
 _SPACES = re.compile(rf"{CODE_SPAN}|[ \t]{{2,}}|\t")
-_STATEMENT = re.compile(r"\{%|\{#\s")
-"""The start of `{% if beta %}` or `{# a note #}`. mkdocs-macros reads these also inside code."""
+_STATEMENT = re.compile(rf"{CODE_SPAN}|\{{%|\{{#\s")
+"""The start of `{% if beta %}` or `{# a note #}`."""
+_CONTINUES_STATEMENT = re.compile(r"(?:(?!\{%).)*\{%[-+]?\s*(?:end|else|elif)")
+"""Matches a text whose first statement is like `{% endif %}`."""
 _REFERENCE = re.compile(
     rf"{CODE_SPAN}|(?<!\\)\[(?P<text>(?:[^\[\]`]|`[^`]*`|\[[^\[\]]*\])+)\]"
     r"(?: ?\[(?!\^)(?P<id>[^\[\]]*)\]|(?!\(|\[[^^]))"
@@ -34,7 +36,7 @@ _SCRIPT = re.compile(rf"{CODE_SPAN}|<(?P<script>script|style)\b", re.IGNORECASE)
 def create_msgid(text: str, definitions: LinkDefinitions) -> str:
     """Return a block on one line, or "" if it has nothing to translate."""
     line = _LINE_BREAK.sub(" ", text)
-    if _STATEMENT.search(line):
+    if "{" in line and _has_conditional_text(line):
         return ""  # A translation could move text out of the condition or comment.
     if "<!--" in line:
         line = _COMMENT.sub(lambda match: match["code"] or "", line)
@@ -42,6 +44,11 @@ def create_msgid(text: str, definitions: LinkDefinitions) -> str:
     if definitions:
         line = _inline_links(line, definitions)
     return line if has_prose(line) else ""
+
+
+def _has_conditional_text(line: str) -> bool:
+    """Return whether a statement of mkdocs-macros may enclose prose. One that stays inside a code span does not."""
+    return any(not match["code"] or _CONTINUES_STATEMENT.match(match["code"]) for match in _STATEMENT.finditer(line))
 
 
 def list_comments(text: str) -> tuple[str, str]:

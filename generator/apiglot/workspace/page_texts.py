@@ -6,12 +6,14 @@ from functools import partial
 from pathlib import Path
 
 from apiglot.cache import CachedResults, digest
-from apiglot.config import ConfigFile
+from apiglot.config import FILE_NAME, ConfigFile
+from apiglot.errors import ConfigError
 from apiglot.i18n.catalogs.harvested_pages import read_harvested_pages
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.page_texts import PageText, SplitPage, create_page_messages, list_page_texts
 from apiglot.listing.files import Folder, list_locale_files, scan_folder, split_page
 from apiglot.listing.home_page import is_starter
+from apiglot.listing.settings import UNKNOWN, SiteSettings
 from apiglot.listing.translated_pages import find_counterpart, select_catalog_pages
 from apiglot.workspace.site_settings import read_site_settings
 
@@ -25,13 +27,14 @@ def read_page_texts(
     `harvesting` has the files that are being harvested.
 
     Raises:
-        ConfigError: The settings of MkDocs cannot be read.
+        ConfigError: The settings of MkDocs cannot be read, or do not say which pages they withhold.
     """
 
     def open_folder(locale: str) -> Folder:
         return scan_folder(root / config.paths.docs / locale, read_site_settings(root, locale))
 
     source = open_folder(config.source_locale)
+    _require_known_pages(source.settings)
     borrowers: dict[str, list[str]] = {}
     for locale in locales:
         listing = list_locale_files(open_folder(locale), source)
@@ -52,6 +55,17 @@ def read_page_texts(
             pages.append(SplitPage(file, texts, tuple(borrowers[src_uri])))
     splits.save()
     return create_page_messages(pages)
+
+
+def _require_known_pages(settings: SiteSettings) -> None:
+    """Refuse to guess at `draft_docs: !ENV DRAFTS`, since a withheld page would go to translators and models."""
+    for name in ("exclude_docs", "draft_docs"):
+        if settings.values.get(name) is UNKNOWN:
+            message = (
+                f"translations.pages must know which pages are withheld, but only a build knows `{name}` in "
+                f"{settings.files[name].name}; write its patterns there without a tag such as !ENV"
+            )
+            raise ConfigError(message, where=FILE_NAME)
 
 
 def _split(src_uri: str, content: bytes) -> list[PageText]:

@@ -4,6 +4,7 @@ import shutil
 
 import pytest
 from apiglot import Project
+from apiglot.config import PSEUDO_LOCALE
 from apiglot.listing.files import is_page
 
 from tests.i18n.catalog_guides import create_guides, read_built_page, translate, write_guides
@@ -108,6 +109,17 @@ def test_a_reworded_paragraph_is_english_before_sync_and_a_warm_build_equals_a_c
     shutil.rmtree(project / ".apiglot")
     run(project, "build", "--strict")
     assert warm == contents(project / "site")
+
+
+def test_the_pseudo_locale_keeps_footnotes_and_attributes(tmp_path):
+    guide = "# Fees\n\nSee [the list](#fees){ .wide }[^fees].\n\n[^fees]: In euros.\n"
+    project = create_guides(tmp_path, {"fees.md": guide}, ("en", PSEUDO_LOCALE))
+    edit(project / "mkdocs.yml", "markdown_extensions:\n", "markdown_extensions:\n  footnotes: {}\n")
+    run(project, "build", "--strict", "--locale", PSEUDO_LOCALE)
+
+    article = find_article(read_built_page(project, f"{PSEUDO_LOCALE}/guides/fees"))
+    assert ["#fees", "#fn:fees"] == article.xpath("p//a/@href")
+    assert ["ţĥé ļíšţ"] == article.xpath("p/a[@class='wide']/text()")
 
 
 def test_the_preview_follows_the_catalog(tmp_path):

@@ -62,7 +62,7 @@ def find_markup_difference(translation: str, msgid: str) -> str:
     if not _MAY_HAVE_MARKUP.search(translation + msgid):
         return ""
     text = join_lines(translation)
-    directives, source_directives = set(_DIRECTIVE.findall(text)), set(_DIRECTIVE.findall(msgid))
+    directives, source_directives = _collect_directives(text), _collect_directives(msgid)
     markup, source = _read_markup(text), _read_markup(msgid)
 
     added = sorted(directives - source_directives)
@@ -78,6 +78,14 @@ def find_markup_difference(translation: str, msgid: str) -> str:
         if markup.open_elements[name] not in {0, source.open_elements[name]}:
             return f"has an unpaired “<{name}>” or “</{name}>”"
     return ""
+
+
+def _collect_directives(text: str) -> set[str]:
+    """Return the directives of a text. A code span with a statement, as in `v1{% if a %}.1{% endif %}`, is one too."""
+    directives = set(_DIRECTIVE.findall(text))
+    if directives:
+        directives.update(span[0] for span in re.finditer(CODE_SPAN, text) if re.search(r"\{%|\{#\s", span[0]))
+    return directives
 
 
 def _read_markup(text: str) -> _Markup:
