@@ -273,6 +273,7 @@ def test_leaving_before_the_answer_is_not_called_cancelling(tab, open_form):
     answer({})
 
 
+@pytest.mark.ci_cases(key=["Enter"])
 @pytest.mark.parametrize("key", ["Enter", "Space"])
 def test_two_quick_presses_of_a_key_send_once(tab, open_form, key):
     form = open_form("Ping")
@@ -377,7 +378,7 @@ def test_the_form_needs_no_function_that_safari_16_lacks(tab, open_form):
     assert open_form("Log in").send().path == "/v1/login"
 
 
-@pytest.mark.exhaustive
+@pytest.mark.ci_cases(name=["form.js"])
 @pytest.mark.parametrize("name", ["fields.js", "form.js", "request.js", "response.js", "rows.js"])
 def test_a_copy_of_a_released_script_works_with_the_others(tab, open_form, name):
     script = read_folder("0.24.0/templates/theme/assets/console")[name]

@@ -131,8 +131,8 @@ export class Form {
     const field = this.#fields.find((candidate) => candidate.control === control);
     control.ariaInvalid = null;
     this.#press = {};
-    if (field.place === "server" && !field.text?.trim()) this.#fillingIn ??= field;
     if (field !== this.#fillingIn) this.#finishFillingIn();
+    if (field.place === "server" && !field.text?.trim()) this.#fillingIn = field;
     if (field.is_file) field.files = [...control.files];
     else field.text = control.value;
     if (field.isCredential) {
@@ -248,6 +248,7 @@ export class Form {
   /** Stops the request and forgets the secrets, when the browser leaves the page. */
   leave() {
     this.#pending?.abort("left");
+    this.#finishFillingIn();
     this.#clearSecrets();
     this.#refresh();
   }
