@@ -10,6 +10,8 @@ ARGS ?=
 BASE ?= main
 # Each test file goes to one worker, so that its fixtures are built once. tests/conftest.py orders the files.
 PYTEST = $(BIN)/python -m pytest --numprocesses $(WORKERS) --dist loadfile --no-loadscope-reorder
+# Every test in these folders is extended, and collecting them takes each worker seconds.
+FAST = --ignore tests/browser --ignore tests/server
 
 ##@ Everyday
 
@@ -24,7 +26,7 @@ diff: $(VENV)/.runtime ## show the doc-diff that a pull request against BASE=mai
 	@$(BIN)/apiglot diff "$(BASE)..." --ack .github/acknowledgements.yml --output html=build/diff.html $(ARGS)
 
 test: setup ## run the tests in memory, the snapshots, this site's tests, and the main commands on a small project
-	@$(PYTEST) -m "not extended and (everyday or not disk)" $(ARGS)
+	@$(PYTEST) $(FAST) -m "not extended and (everyday or not disk)" $(ARGS)
 
 .PHONY: test-site
 test-site: setup ## build a copy of the site and test it, in a browser too if Chromium is installed
@@ -91,7 +93,7 @@ audit: $(TOOLS)/.ready ## check the locked dependencies for known vulnerabilitie
 ##@ More tests and measurements
 
 test-full: setup ## run the tests of `make test`, and the other fast tests, which use projects on disk
-	@$(PYTEST) -m "not extended" $(ARGS)
+	@$(PYTEST) $(FAST) -m "not extended" $(ARGS)
 
 test-extended: setup ## run the slow tests, and those that need a browser, an API server or real documents
 	@$(PYTEST) -m extended $(ARGS)
