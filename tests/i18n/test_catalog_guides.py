@@ -64,6 +64,17 @@ def test_a_reworded_paragraph_is_outdated_until_its_author_accepts_it(project):
     assert UKRAINIAN[RETRY] == list_shown(project, "fees.md")[reworded]
 
 
+def test_one_correction_is_accepted_in_every_page_that_has_it(project):
+    edit_guides(project, {"limits.md": f"# Limits\n\n{RETRY}\n"})
+    translate(project, {RETRY: UKRAINIAN[RETRY]})
+    reworded = "You can safely try again."
+    edit_guides(project, {"fees.md": FEES.replace(RETRY, reworded), "limits.md": f"# Limits\n\n{reworded}\n"})
+
+    run(project, "update", "--accept", reworded)
+
+    assert [UKRAINIAN[RETRY]] * 2 == [list_shown(project, name)[reworded] for name in ("fees.md", "limits.md")]
+
+
 def test_a_renamed_page_keeps_its_translations_and_a_copy_gets_hidden_drafts(project):
     configure(project, translations={"pages": ["guides/"], "publish_drafts": True})
     edit_guides(project, {"fees.md": None, "prices.md": FEES})
