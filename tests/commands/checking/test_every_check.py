@@ -34,7 +34,6 @@ TESTED_ELSEWHERE = {
     "key-unused",
     "link-excluded",
     "link-unresolved",
-    "markup-added",
     "markup-withheld",
     "mkdocs-config-invalid",
     "model-edited",

@@ -5,7 +5,8 @@ page_reuse.py links its unchanged pages and print views, provided that the navig
 an existing file of the new site; site/files.py replaces it.
 
 folders.py lists the files of all languages, and borrowed_pages.py marks the pages that this one takes from the source
-language. adapters/ has the code that adapts MkDocs, the theme and other plugins.
+language. catalog_pages.py translates those in `translations.pages`. adapters/ has the code that adapts MkDocs, the
+theme and other plugins.
 
 When you add an input, add it to inputs.py, and edit it in tests/site/test_incremental.py. If a page starts to show
 something about another page, add that to `PageReuse._describe_frame`.

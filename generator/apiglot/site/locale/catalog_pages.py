@@ -29,9 +29,10 @@ from apiglot.i18n.translations import Localized, Translations
 from apiglot.indexes.records import PageCoverage
 from apiglot.listing.translated_pages import select_catalog_pages
 from apiglot.site.locale.folders import SiteFolders
-from apiglot.site.locale.page_translation import TRANSLATION, PageTranslation, mark_draft, mark_language
+from apiglot.site.locale.page_translation import TRANSLATION, PageTranslation
 from apiglot.text.page_blocks import Heading, PageBlock, find_page_parts
 from apiglot.text.translated.direction import is_right_to_left
+from apiglot.text.translated.page_marks import mark_draft, mark_language
 from apiglot.text.translated.page_markup import join_lines
 from apiglot.text.translated.page_rewriting import escape_translation, rewrite_page
 

@@ -1,6 +1,4 @@
-"""What the later steps of a build know about a page that catalog_pages.py has translated, and the marks in its text."""
-
-import re
+"""What the later steps of a build know about a page that catalog_pages.py has translated."""
 
 from mkdocs.structure.pages import Page
 
@@ -35,22 +33,3 @@ def select_shared_meta(page: Page) -> dict[str, object]:
     if translation := get_translation(page):
         shared[TRANSLATION] = translation.has_title  # The sidebar marks an untranslated title.
     return shared
-
-
-def mark_language(text: str, language: str, direction: str, *, has_badge: bool) -> str:
-    """Return the Markdown of an untranslated block with its language. content.css shows the badge."""
-    badge = ' class="english"' if has_badge else ""
-    return f'<span lang="{language}" dir="{direction}"{badge}>{text}</span>'
-
-
-def mark_draft(text: str, label: str) -> str:
-    """Return the Markdown of a draft with its badge. `label` is HTML."""
-    return f'{text} <em class="draft">{label}</em>'
-
-
-def remove_marks(markdown: str) -> str:
-    """Return a translated page for its Markdown copy: without marks of language, and with drafts labelled as text."""
-    # The text of a block is on one line, and can have spans of its own.
-    span = r"<span\b[^<>]*>(?:(?!</?span\b).)*</span>"
-    mark = rf'<span lang="[\w-]+" dir="(?:ltr|rtl)"(?: class="english")?>((?:`[^`\n]*`|{span}|.)*?)</span>'
-    return re.sub(r'<em class="draft">([^<>]*)</em>', r"*(\1)*", re.sub(mark, r"\1", markdown))

@@ -7,7 +7,9 @@
     direction.py    finds the values in right-to-left text; isolation.py marks them in HTML
     replacing.py    replaces the texts of a description as it is written, at the places that positions.py finds
     inserting.py    keeps a translation from adding markup to a document, with escaping.py and rendered_markup.py
-    page_rewriting.py  writes translations into a hand-written page, whose markup page_markup.py guards
+
+page_rewriting.py writes translations into a hand-written page. page_markup.py keeps them from adding markup there, and
+page_marks.py marks the blocks that are untranslated or drafts.
 
 heading_links.py makes links follow translated headings, by the rules in heading_slugs.py.
 
