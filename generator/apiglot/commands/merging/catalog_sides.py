@@ -45,8 +45,8 @@ def read_sides(conflict: Conflict, empty: Catalog, interpret: Interpreter) -> Si
             versions.append(empty)
     if empty.domain == OWN_PAGES:
         # If one side has renamed a page, the other side's work on it gets the new name too.
-        for side in (1, 2):
-            versions = list(map(find_moves(versions[0].entries, versions[side].entries).apply, versions))
+        for position in (1, 2):
+            versions = list(map(find_moves(versions[0].entries, versions[position].entries).apply, versions))
     return Sides(*(join_duplicate_entries(version, keep_rivals=False) for version in versions))
 
 
