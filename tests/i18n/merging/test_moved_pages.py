@@ -9,7 +9,10 @@ CALL = "Call us for help."
 
 
 def extract(pages: dict[str, list[str]]):
-    split = [SplitPage(name, list_page_texts(name, "\n\n".join(blocks), {}), ("uk",)) for name, blocks in pages.items()]
+    split = []
+    for name, blocks in pages.items():
+        markdown = "\n\n".join(blocks)
+        split.append(SplitPage(name, list_page_texts(name, markdown.encode(), markdown, {}), ("uk",)))
     return create_page_messages(split)
 
 
