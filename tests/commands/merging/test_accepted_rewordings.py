@@ -1,6 +1,7 @@
 """`--accept` undoes no translator's correction, and publishes no older meaning, however git joins two branches."""
 
 import random
+import shlex
 
 import pytest
 
@@ -151,7 +152,7 @@ def test_a_late_acceptance_shows_the_change_that_it_did_not_quote(lamps):
 
     assert lamps.published is None
     assert "“Includes the lamps that are lit.” became “Excludes the lamps that are lit.”" in output
-    assert "add --accept 'Excludes the lamps that are lit.'" in output
+    assert f"add --accept 'Excludes the lamps that are lit. {SENTENCE}'" in output
 
 
 @choose_ways(8)
@@ -159,3 +160,14 @@ def test_a_translation_that_both_branches_only_accepted_stays_published(lamps, w
     lamps.diverge(lambda: lamps.reword("evry", "each"), lambda: lamps.reword("evry", "every"), way)
 
     assert lamps.published == MISTAKE
+
+
+def test_the_advice_works_for_a_sentence_that_selects_nothing_by_itself(lamps):
+    lamps.change("It is checked evry minute.", "It is checked evry minute. Mandatory.")
+    lamps.translate(f"{MISTAKE} Задължително.")
+    lamps.change("evry minute. Mandatory.", "every minute. Required.")
+
+    advice = lamps.accept(SENTENCE).partition("the same, add ")[2].splitlines()[0]
+    lamps.run("update", "--accept", SENTENCE, *shlex.split(advice))
+
+    assert lamps.published == f"{MISTAKE} Задължително."

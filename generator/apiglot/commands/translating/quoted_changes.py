@@ -4,7 +4,7 @@ No file records who made an edit, and a merge can put two people's edits into on
 for the sentences that she quotes.
 
 >>> print(describe_unquoted("It opens. It is evry day.", "It closes. It is every day.", ["It is every day."]))
-“It opens.” became “It closes.”; if the meaning is the same, add --accept 'It closes.'
+“It opens.” became “It closes.”; if the meaning is the same, add --accept 'It closes. It is every day.'
 """
 
 import shlex
@@ -55,11 +55,18 @@ def describe_unquoted(old: str, new: str, quotes: Sequence[str]) -> str:
         return ""
 
     if any(change.loses_sentence for change in unquoted):
-        missing_quotes = [new]
+        passage = new
     else:
-        missing_quotes = [" ".join(change.added) for change in unquoted]
-    options = " ".join(f"--accept {shlex.quote(' '.join(quote.split()))}" for quote in missing_quotes)
-    return f"{', and '.join(map(_Change.describe, unquoted))}; if the meaning is the same, add {options}"
+        # A sentence such as "Defaults to false." would select other messages, so it goes with the one that was quoted.
+        passage = _find_passage(sentences, changed_sentences | quoted)
+    option = f"--accept {shlex.quote(' '.join(passage.split()))}"
+    return f"{', and '.join(map(_Change.describe, unquoted))}; if the meaning is the same, add {option}"
+
+
+def _find_passage(sentences: Sequence[str], wanted: Container[str]) -> str:
+    """Return the text from the first to the last of the `wanted` sentences."""
+    positions = [position for position, sentence in enumerate(sentences) if sentence in wanted]
+    return " ".join(sentences[positions[0] : positions[-1] + 1])
 
 
 def _iter_changes(old: list[str], new: list[str]) -> Iterator[_Change]:
