@@ -22,7 +22,15 @@ from apiglot.i18n.po.three_way import describe_work
 def take_back_unlinked_copies(path: str, sides: Sides, catalogs: MutableMapping[str, Catalog]) -> None:
     """Change the merged `catalogs` of one locale for the texts that a side has corrected in the file `path`."""
     archive_path = next((where for where, catalog in catalogs.items() if catalog.domain == ARCHIVE), None)
+    # A review can correct thousands of entries, and hardly any of them has a copy.
+    candidates = [entry for key, entry in catalogs[path].by_key.items() if key not in sides.base.by_key]
+    if archive_path is not None:
+        candidates += catalogs[archive_path].entries
+    candidate_texts = {entry.forms for entry in candidates}
+
     for base, correction, other_side in _iter_corrections(sides):
+        if base.forms not in candidate_texts:
+            continue
         catalog = catalogs[path]
         new_keys = other_side.by_key.keys() - sides.base.by_key.keys()
         copies = [entry for key, entry in catalog.by_key.items() if key in new_keys and _is_copy(entry, base)]

@@ -138,10 +138,13 @@ def _pair_changed_blocks(
     successors = {old_key: find_closest_to(old_key, new) for old_key in old}
     closest_blocks = {new_key: find_closest_to(new_key, old) for new_key in new}
 
+    mutual_pairs = [(old_key, new_key) for old_key, new_key in successors.items() if closest_blocks[new_key] == old_key]
+    continued = {old_key for old_key, new_key in mutual_pairs if is_related(old_key, new_key)}
+
     def is_taken(old_key: MessageKey, new_key: MessageKey) -> bool:
         """Return whether an old block continues in another new one, and no part of it in this one."""
         successor = successors[old_key]
-        if successor == new_key or closest_blocks[successor] != old_key or not is_related(old_key, successor):
+        if successor == new_key or old_key not in continued:
             return False
         return not words.is_split_off(new_key, old_key, rest=successor)
 
