@@ -96,3 +96,22 @@ def test_overlays_pages_and_links_can_still_name_an_operation_that_a_kind_lacks(
     assert "Our limit." in site.read("docs/en/_partials/open/limit.md")
     assert '<span id="limit">' in site.read("docs/en/reference/query-parameters.md")
     assert () == Project(site.root).check(only=["model"])
+
+
+@pytest.mark.parametrize("export_format", ["markdown", "hugo"])
+def test_an_export_keeps_the_anchors_of_the_operations_that_a_kind_lacks(site, export_format):
+    site.write(f"model/{REVIEW_FILE}", format_kind(REVIEW))
+
+    site.run("generate", "--format", export_format, "--output", str(site.root / "export"))
+
+    page = site.read("export/authentication/token-review-v1.md")
+    assert ('<a id="list"></a>' in page, '<a id="list-query-limit"></a>' in page, "GET" in page) == (True, True, False)
+
+
+def test_the_page_of_a_namespace_gains_no_anchors_that_would_make_it_stale(site):
+    namespace = {"group": "", "version": "v1", "kind": "Namespace", "plural": "namespaces", "scope": "Cluster"}
+    site.write("model/core/namespace-v1.yaml", format_kind(namespace, definitions=[{"name": "Namespace"}]))
+
+    site.run("sync")
+
+    assert "delete-collection" not in site.read("docs/en/reference/core/namespace-v1.md")

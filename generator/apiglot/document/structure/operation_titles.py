@@ -151,6 +151,9 @@ def find_unserved_anchors(api: Api, served: Api) -> dict[GroupVersionKind, list[
     for resource, shown in zip(api.resources, served.resources, strict=True):
         if len(shown.operations) == len(resource.operations):
             continue
+        # Since 0.24.0, its page has had no Delete Collection. New anchors would only make a committed page stale.
+        if resource.kind == "Namespace":
+            continue
         kept = set(operation_anchors(shown, parameters))
         anchors = [anchor for anchor in operation_anchors(resource, parameters) if anchor not in kept]
         if not shown.operations:

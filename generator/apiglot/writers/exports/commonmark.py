@@ -464,8 +464,12 @@ class CommonMarkPage(PageMarkdown):
 
     def _format_former_anchors(self, anchor: str) -> str:
         """Format a paragraph with the anchors of the headings that this one stands for, if there are any."""
-        targets = "".join(f'<a id="{self.anchor(name)}"></a>' for name in self._former_anchors.get(anchor, ()))
+        targets = self.targets(self._former_anchors.get(anchor, ()))
         return f"{targets}\n\n" if targets else ""
+
+    def targets(self, anchors: Iterable[str]) -> str:
+        """Format anchors that have no element of their own."""
+        return "".join(f'<a id="{self.anchor(name)}"></a>' for name in anchors)
 
     def _heading(self, level: int, title: str, anchor: str, former_title: str = "") -> str:
         # MyST warns of a skipped level, which a description's own headings may have. So 1, 2, 4 becomes 1, 2, 3.
