@@ -88,6 +88,24 @@ def test_a_translator_can_approve_the_text_again(accepted, reject):
     assert publish(change(accept(approved, THIRD), THIRD), THIRD) == MISTAKE
 
 
+def test_a_copy_that_another_branch_made_of_a_copy_finds_the_correction_that_was_merged_before(accepted):
+    def merge(ours, theirs, *late):
+        """Join the archives, and take their catalog."""
+        catalog, archive = theirs.catalogs
+        entries = (
+            *ours.catalogs[1].entries,
+            *(new for new in archive.entries if new not in accepted.catalogs[1].entries),
+        )
+        joined = (replace(catalog, entries=(*catalog.entries, *late)), replace(archive, entries=entries))
+        return replace(theirs, catalogs=joined)
+
+    taken_back = change(merge(accepted, accepted, PoEntry(msgid=FIRST, msgstr=CORRECTION)), SECOND)
+
+    state = change(merge(change(taken_back, LOCKED), accept(accepted, THIRD)), THIRD)
+
+    assert [publish(change(state, text), text) for text in (THIRD, SECOND)] == [None, None]
+
+
 def test_a_correction_in_a_file_that_comes_back_late_takes_the_copy_back(accepted):
     catalog, archive = accepted.catalogs
     late = replace(catalog, entries=(*catalog.entries, PoEntry(msgid=FIRST, msgstr=CORRECTION)))
