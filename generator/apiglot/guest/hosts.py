@@ -207,7 +207,7 @@ def _remove_controls(html: str) -> str:
     for element in (*content.find_class("fields"), *content.find_class("apiglot-switch")):
         if "data-search-exclude" in element.attrib:
             element.drop_tree()
-    return lxml.html.tostring(content, encoding="unicode")
+    return str(lxml.html.tostring(content, encoding="unicode"))
 
 
 def label_search_entries(html: str, config: MkDocsConfig) -> str:

@@ -17,7 +17,7 @@ from apiglot.harvest.results import Candidate, Outcome, PageReport
 from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.languages.prose import is_prose
-from apiglot.i18n.merging.predecessors import pair_blocks
+from apiglot.i18n.merging.block_pairs import pair_blocks
 from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey, PoEntry
 
 _PAIRING_CHECKS = frozenset({
