@@ -1,11 +1,13 @@
 """`--accept` undoes no translator's correction, and publishes no older meaning, however git joins two branches."""
 
 import random
+import re
 import shlex
 
 import pytest
 
 from tests.commands.merging.lamps import CORRECTION, MISTAKE, WAYS, Lamps
+from tests.i18n.projects import po_file
 
 SENTENCE = "It is checked every minute."
 pytestmark = pytest.mark.slow
@@ -39,6 +41,23 @@ def test_a_rejection_outlives_a_rewording_on_another_branch(lamps, reject, way):
     lamps.accept(SENTENCE)
     assert lamps.published == (CORRECTION if reject is Lamps.correct else None)
     lamps.run("check")
+
+
+def test_a_withdrawal_counts_beside_the_status_line_of_an_earlier_text(lamps):
+    lamps.change("Includes", "Excludes")
+    file = po_file(lamps.folder, "bg", "common")
+    written = re.sub(r"(?m)^(#, fuzzy|#\| .*)\n", "", file.read_text("utf-8")).replace("Включва", "Изключва")
+    file.write_text(written, "utf-8")
+    lamps.commit()
+
+    def withdraw():
+        doubted = written.replace("# Became outdated", "# Doubtful: the opposite\n# Became outdated")
+        file.write_text(doubted.replace('\nmsgid "Excludes', '\n#, fuzzy\nmsgid "Excludes'), "utf-8")
+        lamps.commit()
+
+    lamps.diverge(lambda: lamps.reword("evry", "every"), withdraw, "merge")
+
+    assert lamps.published is None
 
 
 @each_rejection

@@ -28,7 +28,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.i18n.merging.prefilled import checksum_text
-from apiglot.i18n.merging.provenance import mark_outdated
+from apiglot.i18n.merging.provenance import mark_outdated, read_provenance
 from apiglot.i18n.po.entries import ACCEPTED, DOUBTFUL, PoEntry
 
 _BOTH_WAYS, _ONE_WAY = "=", ">"
@@ -79,7 +79,9 @@ def _rejects(entry: PoEntry, end: _End) -> bool:
     if checksum_text(*entry.forms) != end.text_checksum:
         return True
     if entry.state == "outdated":
-        return entry.has_note(DOUBTFUL)  # Otherwise it is a copy that nobody has accepted yet.
+        # An untouched copy only waits for `--accept`. But a text that was written over an outdated one keeps the
+        # status line until the next update, and so looks outdated too if someone then withdraws it.
+        return entry.has_note(DOUBTFUL) or read_provenance(entry) is None
     return not entry.is_published
 
 
