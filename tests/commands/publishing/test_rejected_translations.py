@@ -5,11 +5,9 @@ from contextlib import closing
 
 import polib
 import pytest
-from apiglot.commands.publishing.building import describe_preview
-from apiglot.commands.publishing.previewing import Regeneration
 from apiglot.diagnostics.registry import CATEGORIES, CHECKS
 from apiglot.i18n.po.entries import MODEL_WRITTEN
-from apiglot.workspace.state import ProjectState
+from apiglot.project import Project
 
 from tests.i18n.projects import configure, edit_entry, make_project, po_file, run, write_crd
 from tests.site.assembly.preview import Watched
@@ -278,9 +276,9 @@ def test_the_preview_of_the_project_shows_the_text(project, command):
 
 def test_the_preview_names_a_text_that_would_stop_the_build(project):
     edit_entry(project, "de", ENGLISH, msgstr=RIGHT)
-    state = ProjectState(project)
+    preview = Project.load(project)._create_preview(("en", "de"))  # noqa: SLF001 - `serve` would not return
 
-    with closing(Watched(describe_preview(state), Regeneration(state, ("en", "de")))) as watched:
+    with closing(Watched(*preview)) as watched:
         edit_entry(project, "de", ENGLISH, msgstr=WRONG)
         while not (notice := watched.next_event()["error"]):
             pass

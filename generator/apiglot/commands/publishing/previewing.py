@@ -6,7 +6,6 @@ from urllib.parse import quote
 
 from msgspec.structs import replace
 
-from apiglot.commands.checking.rejected_translations import list_rejected_translations
 from apiglot.commands.publishing.building import create_indexer
 from apiglot.commands.publishing.cache.page_keys import PageKeys
 from apiglot.commands.publishing.coverage import plan_progress
@@ -151,9 +150,10 @@ class Regeneration:
         self._statistics_are_stale = False
         return bool(plan)
 
-    def list_rejected_translations(self, locale: str) -> list[str]:
-        """Return a line for each translation that would stop a build of a locale, as it was last generated."""
-        return list_rejected_translations(self._project, locale)
+    @property
+    def project(self) -> ProjectState:
+        """The project from which the pages were last generated."""
+        return self._project
 
     @property
     def _docs(self) -> Path:
