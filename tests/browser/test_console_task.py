@@ -141,6 +141,10 @@ def go_to(page, tag):
     expect(page.locator("h1")).to_contain_text(tag)
 
 
+def announce(tab, transition):
+    tab.page.evaluate("type => dispatchEvent(new PageTransitionEvent(type, {persisted: true}))", transition)
+
+
 def choose_server_in_another_tab(tab, api):
     """Return when the first tab has been told."""
     tab.page.evaluate("addEventListener('storage', ({ newValue }) => (window.stored = newValue))")
@@ -219,6 +223,30 @@ def test_a_closed_form_with_values_keeps_its_server_and_leaves_the_other_choice_
     assert "sandbox" in tab.page.evaluate("JSON.stringify(localStorage)")
 
 
+def test_back_follows_the_server_that_the_reader_chose_on_a_later_page(tab, api, open_form):
+    form = open_form("Add a user")
+    form.field(JSON).fill(USER)
+
+    # Without its window, Chromium keeps no page for the Back button. A second tab stands for the later page.
+    announce(tab, "pagehide")
+    choose_server_in_another_tab(tab, api)
+    announce(tab, "pageshow")
+
+    form.field("Access Token").fill("t0ken")
+    sent = form.send()
+    assert (sent.path, sent.body.decode()) == ("/sandbox/users", USER)
+
+
+def test_back_does_not_follow_a_server_that_the_page_has_ignored(tab, api, open_form):
+    form = open_form("Ping")
+    choose_server_in_another_tab(tab, api)
+
+    announce(tab, "pagehide")
+    announce(tab, "pageshow")
+
+    assert form.send().path == "/v1/ping"
+
+
 def test_a_change_of_server_empties_a_password_and_keeps_the_body_and_the_response(open_form):
     login, adding = open_form("Log in"), open_form("Add a user")
     login.fill(typed={"login": "olena", "secret": "open"})
@@ -268,7 +296,7 @@ def test_leaving_before_the_answer_is_not_called_cancelling(tab, open_form):
     form = open_form("Read the report")
     form.send_button.click()
     # Without its window, Chromium keeps no page for the Back button.
-    tab.page.evaluate("dispatchEvent(new PageTransitionEvent('pagehide', {persisted: true}))")
+    announce(tab, "pagehide")
     expect(form.message).to_have_text("You left the page before the server answered. It may have received the request.")
     answer({})
 

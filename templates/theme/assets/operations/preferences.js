@@ -38,14 +38,19 @@ window.apiglotOperations.preferences = window.apiglotPreferences ??= (() => {
     }
   }
 
-  // The reader may choose in another tab, or on a later page and then go back.
-  for (const type of ["storage", "pageshow"]) {
-    addEventListener(type, () => {
-      const stored = load() ?? preferred;
-      preferred = window.apiglotPreferences.keepsConnection() ? { ...preferred, languages: stored.languages } : stored;
-      updateAll();
-    });
+  function takeStored({ isOwnChoice }) {
+    const stored = load() ?? preferred;
+    const keepsConnection = !isOwnChoice && window.apiglotPreferences.keepsConnection();
+    preferred = keepsConnection ? { ...preferred, languages: stored.languages } : stored;
+    updateAll();
   }
+
+  const readStoredConnection = () => JSON.stringify({ ...load(), languages: [] });
+  let connectionOnLeaving = readStoredConnection();
+  // The reader may choose in another tab, or on a later page and then go back. A form follows only the latter.
+  addEventListener("storage", () => takeStored({ isOwnChoice: false }));
+  addEventListener("pagehide", () => (connectionOnLeaving = readStoredConnection()));
+  addEventListener("pageshow", () => takeStored({ isOwnChoice: readStoredConnection() !== connectionOnLeaving }));
 
   return {
     /** Returns whether to ignore the server and credentials that are chosen elsewhere. The console replaces it. */
