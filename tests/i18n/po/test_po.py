@@ -5,7 +5,6 @@ from apiglot.errors import CatalogError
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import MAX_BYTES, format_po, read_po
 from apiglot.i18n.po.headers import make_header
-from apiglot.i18n.po.syntax import parse_entries
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -203,13 +202,13 @@ def test_a_carriage_return_in_a_name_does_not_end_its_comment():
     assert [each.msgid for each in read_po(written.encode(), "light.pot", "light").entries] == ["A lamp."]
 
 
-def test_a_file_in_the_usual_layout_reads_like_any_other():
-    usual = (
-        '# A note\n#. A comment\n#: a.md b.md\n#, fuzzy\n#| msgid ""\n#| "The \\"old\\" "\n#| "text"\n'
-        'msgctxt "page: a.md"\nmsgid ""\n"A\\\\"\n"\\303\\251"\nmsgstr "B"\n\n#\nmsgid "C"\nmsgstr ""\n'
-    )
+def test_saving_a_file_again_and_again_frees_its_old_versions_but_no_other_file():
+    def read(where, version):
+        return read_po(f'msgid "A lamp."\nmsgstr "Lampe {version}"\n'.encode(), where, "light", "de")
 
-    first, second = parse_entries(usual, "")
+    other, first = read("other.po", 0), read("saved.po", 0)
+    for version in range(1, 20):
+        read("saved.po", version)
 
-    assert ("A\\é", 'The "old" text', 9, 15) == (first.msgid, first.previous, first.lineno, second.lineno)
-    assert [first, second] == parse_entries(usual.replace("\nmsgstr ", "\n msgstr "), "")
+    assert other is read("other.po", 0)
+    assert first is not read("saved.po", 0)

@@ -131,8 +131,8 @@ def differ_only_in_hints(before: bytes, after: bytes) -> bool:
         flags = tuple(flag for flag in bare.flags if flag not in MANAGED_FLAGS)
         return entry.state, _content_key(replace(bare, flags=flags, comment="", references=()))
 
-    old = {strip_hints(entry) for entry in read_po(before, where="", domain="").entries}
-    new = {strip_hints(entry) for entry in read_po(after, where="", domain="").entries}
+    old = {strip_hints(entry) for entry in read_po(before, "", "").entries}
+    new = {strip_hints(entry) for entry in read_po(after, "", "").entries}
     return old == new
 
 
