@@ -108,6 +108,20 @@ def test_turning_the_setting_off_and_on_loses_no_translation(project):
     assert UKRAINIAN == list_shown(project, "fees.md")
 
 
+def test_an_outdated_translation_returns_with_the_setting(project):
+    edit_guides(project, {"fees.md": FEES.replace(RETRY, "You can never retry.")})
+    outdated = str(find_entry(project, "fees.md", "You can never retry."))
+
+    for translations in ({}, {"pages": ["guides/"]}):
+        configure(project, translations=translations)
+        run(project, "sync")
+
+    assert UKRAINIAN[RETRY] in outdated
+    assert outdated == str(find_entry(project, "fees.md", "You can never retry."))
+    assert "You can never retry." not in list_shown(project, "fees.md")
+    assert "catalog-stale" not in list_findings(project)
+
+
 def test_check_accept_and_published_drafts_share_the_guard(project):
     configure(project, translations={"pages": ["guides/"], "publish_drafts": True})
     added = "Прочитайте [умови](https://example.org/terms){ target=_blank }."
