@@ -201,6 +201,21 @@ def test_the_owners_templates_and_guides_are_found_after_a_merge_of_a_newer_prog
     assert ["docs/en/guides/ours.md", "templates/mine.j2"] == list_site_files(tmp_path, find_program_commit(tmp_path))
 
 
+def test_a_squashed_history_hides_no_own_guide_and_no_template_with_own_texts(tmp_path):
+    built_in = '#: templates/theirs.j2\nmsgid "Fields"\nmsgstr ""\n'
+    files = {
+        "generator/apiglot/a.py": "",
+        "generator/apiglot/bundled/locales/ui.pot": built_in,
+        "locales/ui.pot": f'{built_in}\n#: templates/mine.j2\nmsgid "Ask us."\nmsgstr ""\n',
+        "docs/en/guides/index.md": "---\nnav_sections:\n  Start: [rest.md]\n---\n",
+        **dict.fromkeys(("docs/en/guides/rest.md", "docs/uk/guides/rest.md", "docs/en/guides/images/rest.png"), ""),
+        **dict.fromkeys(("docs/en/guides/ours.md", "templates/mine.j2", "templates/theirs.j2"), ""),
+    }
+    head = start_repository(tmp_path, files)
+
+    assert ["docs/en/guides/ours.md", "locales/ui.pot", "templates/mine.j2"] == list_site_files(tmp_path, head)
+
+
 @pytest.mark.parametrize("has_changed_theme", [False, True])
 def test_the_settings_name_the_theme_only_if_the_owner_changed_it(tmp_path, has_changed_theme):
     theme = "theme:\n  custom_dir: templates/theme\n  name: material\n"

@@ -52,7 +52,8 @@ def create_content_repository(clone: Path, target: Path) -> list[str]:
     templates = [path for path in files if path.startswith("templates/")]
     report = [
         f"{target} has the site of commit {commit[:9]}, without the program and its manual.",
-        f"Templates changed since the program's last commit, {program_commit[:9]}: {_name_files(templates) or 'none'}",
+        f"Copied templates: {_name_files(templates) or 'none'}",
+        f"The pinned Apiglot has the others, with any edit of yours up to commit {program_commit[:9]}.",
     ]
     if uncommitted := _list_uncommitted_files(clone):
         report.append(f"warning: left out what is not committed: {_name_files(uncommitted)}")
