@@ -223,6 +223,28 @@ def test_an_old_entry_is_not_attached_to_the_endpoint_that_later_got_its_operati
 
 
 @pytest.mark.parametrize(
+    ("version", "later", "expected"),
+    [
+        ("3.0.0-beta", (), "order.body.coupon"),
+        ("3.1", (Release(name="3.1", base="v3.0"),), "order.body.coupon"),
+        ("3.0", (Release(name="3.0", base="2"),), "coupon (Request body, PUT /orders)"),
+        ("2.1-dev", (), "coupon (Request body, PUT /orders)"),
+        ("2026.1", (), "coupon (Request body, PUT /orders)"),
+    ],
+    ids=["not yet recorded", "never recorded", "recorded", "same major version", "a year"],
+)
+def test_an_old_entry_names_no_path_after_an_unrecorded_major_version(version, later, expected):
+    old, new = (takes(of(a=TEXT, **more)) | {"operationId": "order"} for more in ({"coupon": TEXT}, {}))
+    api = record_all(import_operations(orders=old), import_operations(orders=new))
+    api = replace(api, sources=(replace(api.sources[0], version=version),), releases=later + api.releases)
+
+    (row,) = list_rows(api, -1)
+
+    assert expected == row.link.text
+    assert row.link.src_uri
+
+
+@pytest.mark.parametrize(
     ("position", "expected"),
     [
         (3, ['{field} can now also be "all"', "a (b).c (Request body, PUT /a) is new: string"]),

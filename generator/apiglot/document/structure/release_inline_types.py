@@ -3,6 +3,7 @@
 The record has the importer's name, `replacePet.body.name`. Readers know the place as `PUT /pets body.name`.
 """
 
+import re
 from collections import Counter
 from collections.abc import Iterator
 
@@ -13,6 +14,8 @@ from apiglot.model.api import Api, ReleaseChange
 from apiglot.model.types import iter_references
 
 _NEW_IDENTITY_RULES = ("operation-added", "operation-id-changed")
+_VERSION = re.compile(r"v?(?P<major>\d{1,3})(\.\d.*)?")
+"""Matches `v2` and `2.1.0-beta`, but neither a year nor a commit's hash."""
 
 
 class InlineTypes:
@@ -21,6 +24,7 @@ class InlineTypes:
     def __init__(self, api: Api) -> None:
         self._labels = dict(_iter_part_labels(api))
         self._of_other_operations = set(self._iter_changes_of_other_operations(api))
+        self._before_unrecorded_version = set(_iter_changes_before_unrecorded_version(api))
         # A type that several parts share has the name of the first, but a change to it concerns them all.
         for name in _iter_shared_types(api):
             self._labels.pop(name, None)
@@ -45,10 +49,30 @@ class InlineTypes:
         """Return `PUT /pets body.name` for `replacePet.body.name`, or "" if the request is not known."""
         if change.page not in self._labels or self.is_of_other_operation(change):
             return ""
+        if change in self._before_unrecorded_version:
+            return ""
         type_name = change.page.removeprefix(INLINE_TYPE)
         if not label.startswith(type_name):
             return ""
         return self._labels[change.page] + label.removeprefix(type_name)
+
+
+def _iter_changes_before_unrecorded_version(api: Api) -> Iterator[ReleaseChange]:
+    """Yield the changes that a major version without a record follows. It may have moved `/v1/pets` to `/v2/pets`."""
+    next_major = min((_parse_major(source.version) or 0 for source in api.sources), default=0)
+    has_gap = False
+    for release in api.releases:  # Newest first.
+        major = _parse_major(release.name)
+        if major is not None and major < next_major:
+            has_gap = True
+        if has_gap:
+            yield from release.changes
+        next_major = _parse_major(release.base) or 0
+
+
+def _parse_major(version: str) -> int | None:
+    match = _VERSION.fullmatch(version)
+    return int(match["major"]) if match else None
 
 
 def _iter_part_labels(api: Api) -> Iterator[tuple[str, str]]:
