@@ -129,7 +129,7 @@ def test_json_has_every_finding_with_all_its_fields():
         "summary"
     ]
     assert ["ko", "uk"] == [each["locale"] for each in document["findings"]]
-    assert set(Finding.__struct_fields__) - {"cause", "is_about_draft"} == set(document["findings"][0])
+    assert set(Finding.__struct_fields__) - {"page", "cause", "is_about_draft"} == set(document["findings"][0])
 
 
 def test_a_report_does_not_depend_on_the_order_of_findings():

@@ -38,6 +38,7 @@ ALLOWED = {
         "document/alerts.py:_NOT_PROSE",
         "harvest/matching.py:_BULLET_OR_FENCE",
     ),
+    "matches the comments of a script, which start with two slashes": ("site/locale/console.py:_COMMENT_OR_INDENT",),
     "matches a value or a fixed sentence": (
         "config.py:_BASE_URL",
         "kubernetes/cel/library.py:_ORIGIN",
