@@ -231,6 +231,29 @@ def test_the_diff_names_the_outdated_paragraph_of_a_renamed_page(project):
     assert ["guides/prices.md"] == change["src_uris"]
 
 
+def test_a_correction_outlives_the_accepted_rewording_of_a_paragraph_that_moved_to_another_page(project):
+    old, new = "Lockers keep a parcel for one whole week.", "Lockers hold a parcel for one whole week."
+    edit_guides(project, {"lockers.md": f"# Lockers\n\n{old}\n"})
+    translate(project, {old: "Поштомати гублять посилку цілий тиждень."})
+    git(project, "init", "--initial-branch", "main")
+    commit(project)
+    git(project, "switch", "--create", "translator")
+    translate(project, {old: "Поштомати зберігають посилку цілий тиждень."})
+    commit(project)
+    git(project, "switch", "main")
+    edit_guides(project, {"lockers.md": "# Lockers\n", "storage.md": f"# Storage\n\n{new}\n"})
+    run(project, "update", "--accept", new)
+    assert new in list_shown(project, "storage.md")
+    commit(project)
+
+    with suppress(CalledProcessError):
+        git(project, "merge", "translator")
+    run(project, "sync")
+
+    assert new not in list_shown(project, "storage.md")
+    assert "зберігають" in find_entry(project, "storage.md", new).msgstr
+
+
 def test_a_merge_brings_a_correction_to_a_page_that_was_renamed_meanwhile(project):
     git(project, "init", "--initial-branch", "main")
     commit(project)

@@ -1,8 +1,9 @@
 """Find the copies of a translation that one branch has corrected or withdrawn, where no link records them.
 
 The update acts on the links that `--accept` leaves in the archive; see i18n/merging/accepted_copies.py. There is none
-if a cherry-pick brings a correction without the rewording before it, if the reworded text is still in use elsewhere,
-or if a release before 0.25.0 made the copy. The base of the merge then shows which text was corrected.
+if a cherry-pick brings a correction without the rewording before it, if the reworded text is still in use elsewhere
+or has moved to another page, or if a release before 0.25.0 made the copy. The base of the merge then shows which text
+was corrected.
 """
 
 from collections.abc import Iterator, MutableMapping
@@ -15,7 +16,7 @@ from apiglot.i18n.merging.accepted_copies import is_corrected, make_link, take_b
 from apiglot.i18n.merging.archive import add_to_archive
 from apiglot.i18n.merging.block_pairs import is_related
 from apiglot.i18n.merging.stale_po_files import identify_field
-from apiglot.i18n.po.entries import Catalog, PoEntry
+from apiglot.i18n.po.entries import Catalog, PoEntry, is_page_text
 from apiglot.i18n.po.three_way import describe_work
 
 
@@ -33,11 +34,14 @@ def take_back_unlinked_copies(path: str, sides: Sides, catalogs: MutableMapping[
             continue
         catalog = catalogs[path]
         new_keys = other_side.by_key.keys() - sides.base.by_key.keys()
-        copies = [entry for key, entry in catalog.by_key.items() if key in new_keys and _is_copy(entry, base)]
+        has_left = base.key not in other_side.by_key
+        new_entries = (entry for key, entry in catalog.by_key.items() if key in new_keys)
+        copies = [entry for entry in new_entries if _is_copy(entry, base, may_have_moved=has_left)]
 
-        # The update ignores a link to a message that stays in use, in this file or in another.
-        stays_in_use = base.key in other_side.by_key or base.key not in catalog.by_key
-        if copies and (stays_in_use or archive_path is None):
+        # A link has one msgctxt, and the update ignores it if the message stays in use, in this file or in another.
+        is_replaced = has_left and base.key in catalog.by_key
+        can_be_linked = is_replaced and all(copy.msgctxt == base.msgctxt for copy in copies)
+        if copies and (not can_be_linked or archive_path is None):
             entries = (take_back(entry, correction) if entry in copies else entry for entry in catalog.entries)
             catalogs[path] = replace(catalog, entries=tuple(entries))
             copies = []
@@ -59,10 +63,12 @@ def _iter_corrections(sides: Sides) -> Iterator[tuple[PoEntry, PoEntry, Catalog]
                 yield base, entry, other_side
 
 
-def _is_copy(entry: PoEntry, original: PoEntry) -> bool:
+def _is_copy(entry: PoEntry, original: PoEntry, *, may_have_moved: bool = False) -> bool:
     """Return whether an entry publishes the text of `original` for another wording of its source text."""
     if entry.forms != original.forms or not entry.is_published:
         return False
-    if entry.msgctxt != original.msgctxt or entry.msgid == original.msgid:
+    # A paragraph of a hand-written page has that page as its msgctxt.
+    is_moved = may_have_moved and is_page_text(entry.key) and is_page_text(original.key)
+    if entry.msgid == original.msgid or (entry.msgctxt != original.msgctxt and not is_moved):
         return False
     return identify_field(entry.comment) == identify_field(original.comment) or is_related(entry.key, original.key)
