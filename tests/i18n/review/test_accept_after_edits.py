@@ -102,3 +102,15 @@ def test_nothing_is_restored_while_the_source_is_ahead_of_the_model(project):
     assert "run `apiglot sync`, and then repeat this command" in for_old_words
     assert "run `apiglot sync`, and then repeat this command" in for_new_sentence
     assert read_entries(project, "de")[SECOND].state == "outdated"
+
+
+@pytest.mark.parametrize("is_doubted_again", [False, True])
+def test_the_comment_of_a_doubt_that_has_ended_does_not_hold_the_translation(project, is_doubted_again):
+    edit_entry(project, "de", FIRST, notes="Doubtful: too formal")
+    reword(project, SECOND)
+    if is_doubted_again:
+        edit_entry(project, "de", SECOND, notes=f"Doubtful: the opposite\n{read_entries(project, 'de')[SECOND].notes}")
+
+    run(project, "update", "--accept", SECOND)
+
+    assert read_entries(project, "de")[SECOND].is_published != is_doubted_again

@@ -153,7 +153,10 @@ def test_keeping_a_translation_after_a_corrected_typo_is_not_a_review(by_model):
     catalog = Catalog(domain="house", locale="de", entries=(outdated,))
 
     (accepted,), _ = accept_drafts(
-        [catalog], lambda *_: True, {"de": CheckContext(locale="de")}, still_valid=[("de", outdated.key)]
+        [catalog],
+        lambda *_: True,
+        {"de": CheckContext(locale="de")},
+        still_valid={("de", outdated.key): outdated.as_reviewed()},
     )
 
     assert [(entry.translated, entry.is_published) for entry in accepted.entries] == [(not by_model, True)]

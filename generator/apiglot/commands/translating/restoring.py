@@ -23,34 +23,37 @@ from apiglot.i18n.merging.cosmetic import normalize_wording
 from apiglot.i18n.merging.last_edits import read_replaced_texts
 from apiglot.i18n.merging.merge import Merged
 from apiglot.i18n.po.entries import Catalog, PoEntry, is_page_text
-from apiglot.i18n.review.drafts import HeldDrafts
+from apiglot.i18n.review.drafts import HeldDrafts, Originals
 
 _ASK_A_READER = "someone who reads the language must check the msgstr and remove the fuzzy flag"
 
 
-def find_corrected(catalogs: Iterable[Catalog], selection: Selection) -> tuple[Selection, Selection]:
-    """Return the entries of the one outdated message that a sentence selects, and those of them that were published.
+def find_corrected(catalogs: Iterable[Catalog], selection: Selection) -> tuple[Selection, Originals]:
+    """Return the entries of the one outdated message that a sentence selects, and their published originals.
 
-    `--accept` publishes the latter again, as after the correction of a typo, unless they are held.
+    `--accept` publishes those that have one again, as after the correction of a typo, unless they are held.
     With several messages, both are empty, unless they are one correction in several hand-written pages.
     """
-    outdated, published, edits = set(), set(), set()
     catalogs = tuple(catalogs)
-    originals = {(file.locale, old.msgid, old.forms) for file in catalogs for old in file.entries if old.is_published}
+    originals = {}
+    for catalog in catalogs:
+        originals.update(((catalog.locale, old.msgid, old.forms), old) for old in catalog.entries if old.is_published)
+
+    outdated, published, edits = set(), {}, set()
     for catalog, entry in iter_live_entries(catalogs):
         message = (catalog.locale, entry.key)
         if message in selection and entry.state == "outdated":
             outdated.add(message)
             edits.add((entry.previous, entry.msgid))
-            if (catalog.locale, entry.previous, entry.forms) in originals:
-                published.add(message)
+            if original := originals.get((catalog.locale, entry.previous, entry.forms)):
+                published[message] = original
     distinct_keys = {key for _, key in outdated}
     if len(distinct_keys) != 1 and not (len(edits) == 1 and all(map(is_page_text, distinct_keys))):
-        return set(), set()
+        return set(), {}
     return outdated, published
 
 
-def find_held_translations(merged: Merged, corrected: Selection, quotes: Mapping[str, Selection]) -> HeldDrafts:
+def find_held_translations(merged: Merged, corrected: Originals, quotes: Mapping[str, Selection]) -> HeldDrafts:
     """Return the `corrected` translations that the author cannot vouch for, each with the reason.
 
     Args:
@@ -69,11 +72,10 @@ def find_held_translations(merged: Merged, corrected: Selection, quotes: Mapping
         message = (catalog.locale, entry.key)
         if message not in corrected:
             continue
-        original = replace(entry, msgid=entry.previous)
         own_quotes = [quote for quote, selection in quotes.items() if message in selection]
         if entry.previous != replaced_texts.get(entry.key):
             held[message] = f"translates “{entry.previous}”, which may predate the last edit; {_ASK_A_READER}"
-        elif copies[catalog.locale].find_corrections(original):
+        elif copies[catalog.locale].find_corrections(replace(entry, msgid=entry.previous)):
             held[message] = f"was corrected or withdrawn under another wording of the source text; {_ASK_A_READER}"
         elif changes := describe_unquoted(entry.previous, entry.msgid, own_quotes):
             held[message] = f"you did not quote every change: {changes}"

@@ -1,6 +1,6 @@
 """Decide which drafts may be published or accepted in bulk."""
 
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
 from types import MappingProxyType
 from typing import TYPE_CHECKING
@@ -27,6 +27,8 @@ _REASONS = {
 
 HeldDrafts = Mapping[tuple[str, MessageKey], str]
 """The reason not to accept a draft, by locale and message."""
+Originals = Mapping[tuple[str, MessageKey], PoEntry]
+"""The published entry that an outdated one was copied from, by locale and message."""
 
 
 class SkippedDraft(Record, frozen=True, kw_only=True):
@@ -86,7 +88,7 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
     unverified: bool = False,
     doubtful: bool = False,
     held: HeldDrafts = MappingProxyType({}),
-    still_valid: Container[tuple[str, MessageKey]] = (),
+    still_valid: Originals = MappingProxyType({}),
 ) -> tuple[tuple[Catalog, ...], tuple[SkippedDraft, ...]]:
     """Mark the selected drafts as reviewed. A draft with an error is never accepted.
 
@@ -97,7 +99,7 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
         unverified: Also accept proposals whose source text is unknown.
         doubtful: Also accept drafts that are marked as doubtful or have a warning about their content.
         held: The drafts to skip whatever their content.
-        still_valid: The outdated translations to publish again, by locale and message. Model-written ones stay so.
+        still_valid: The outdated translations to publish again. Model-written ones stay so.
 
     Returns:
         The new catalogs, and the selected fuzzy entries that were skipped.
@@ -120,7 +122,12 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
         is_still_valid = (locale, entry.key) in still_valid
         if is_still_valid and (locale, entry.key) in held:
             reason, detail = held[locale, entry.key], ""  # An objection would advise --doubtful, which does not help.
-        elif state in acceptable_states or is_still_valid:
+        elif is_still_valid:
+            # Whoever published the original had ended its doubts, even if the comments stayed.
+            ended = [DOUBTFUL + doubt for doubt in still_valid[locale, entry.key].doubts]
+            restored = entry.without_notes(*ended)
+            reason, detail = _find_objection(restored, contexts[locale], limits[locale], allow_doubts=doubtful)
+        elif state in acceptable_states:
             reason, detail = _find_objection(entry, contexts[locale], limits[locale], allow_doubts=doubtful)
         else:
             reason, detail = _REASONS[state], ""
