@@ -1,5 +1,6 @@
 """A hand-written project in git with one translated paragraph, and what its writers and translators do to it."""
 
+import itertools
 import shutil
 import subprocess
 from contextlib import chdir, suppress
@@ -30,6 +31,8 @@ WAYS = ("merge", "merge back", "rebase", "rebase back", "squash", "cherry-pick",
 class Lamps:
     def __init__(self, folder):
         self.folder = folder
+        # With one message, the same edit on two branches within a second would be one commit.
+        self._commit_numbers = itertools.count(1)
 
     def start(self):
         self.git("init", "-qb", "main")
@@ -52,7 +55,7 @@ class Lamps:
 
     def commit(self):
         self.git("add", "-A")
-        self.git("commit", "-q", "--allow-empty", "-m", "Change")
+        self.git("commit", "-q", "--allow-empty", "-m", f"Change {next(self._commit_numbers)}")
 
     @property
     def entry(self):

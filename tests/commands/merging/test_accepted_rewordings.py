@@ -108,6 +108,22 @@ def test_a_correction_is_what_returns_after_both_branches_have_archived_the_mess
 
 
 @each_rejection
+def test_a_picked_text_does_not_return_after_the_other_branch_has_rejected_and_archived_it(lamps, reject):
+    picked = "Включва някои лампи. Проверява се всяка минута."
+
+    def reject_and_change():
+        lamps.translate(picked)
+        reject(lamps)
+        lamps.change("evry", "no")
+
+    lamps.diverge(lambda: lamps.translate(picked), reject_and_change, "squash")
+    lamps.change("no minute", "evry minute")
+
+    assert lamps.published is None
+    assert reject is Lamps.withdraw or CORRECTION in lamps.entry.msgstr + lamps.entry.notes
+
+
+@each_rejection
 def test_a_rejection_outlives_the_rebase_of_an_edit_and_its_revert(lamps, reject):
     def change_and_revert():
         lamps.change("evry", "no")
