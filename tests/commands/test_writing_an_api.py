@@ -30,6 +30,14 @@ def model(tmp_path, monkeypatch, apiglot):
     return tmp_path / "model"
 
 
+def test_the_editor_schema_of_an_earlier_release_is_only_a_warning(model, apiglot):
+    apiglot("sync")
+    schema = model / ".schema/apiglot.json"
+    schema.write_text(schema.read_text("utf-8").replace('"markup-added",', ""), "utf-8")
+
+    assert "model-stale" in apiglot("check", exit_code=0).output
+
+
 def test_the_pages_show_what_the_api_states(model, apiglot):
     schemas = {path: path.read_bytes() for path in (model / ".schema").iterdir()}
     assert model / ".schema/discovery.json" in schemas
