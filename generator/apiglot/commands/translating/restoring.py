@@ -35,7 +35,7 @@ def find_corrected(catalogs: Iterable[Catalog], selection: Selection) -> tuple[S
     With several messages, both are empty, unless they are one correction in several hand-written pages.
     """
     catalogs = tuple(catalogs)
-    originals = {}
+    originals: dict[tuple[str, str, tuple[str, ...]], PoEntry] = {}
     for catalog in catalogs:
         originals.update(((catalog.locale, old.msgid, old.forms), old) for old in catalog.entries if old.is_published)
 
