@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.commands.merging.catalog_sides import Sides
 from apiglot.i18n.po.entries import Catalog, PoEntry
-from apiglot.i18n.po.three_way import is_disagreement, merge_entry, merge_versions
+from apiglot.i18n.po.three_way import is_disagreement, merge_versions
 
 
 def merge_archives(sides: Sides, live_bases: Iterable[Catalog]) -> Catalog:
@@ -21,18 +21,11 @@ def merge_archives(sides: Sides, live_bases: Iterable[Catalog]) -> Catalog:
         ancestors += [entry for key, entry in catalog.by_key.items() if key in on_both_sides]
     base = replace(sides.base, entries=tuple(ancestors))
 
-    def merge(entry: PoEntry) -> PoEntry:
-        if entry.key not in on_both_sides:
+    def hold_if_disputed(entry: PoEntry) -> PoEntry:
+        if entry.key not in on_both_sides or not entry.is_published:
             return entry
-        return merge_archived_entry(
-            base.by_key.get(entry.key), sides.ours.by_key[entry.key], sides.theirs.by_key[entry.key]
-        )
+        ours, theirs = sides.ours.by_key[entry.key], sides.theirs.by_key[entry.key]
+        # Nobody should have to choose in the archive, so the choice waits until the message returns.
+        return entry.as_fuzzy() if is_disagreement(base.by_key.get(entry.key), ours, theirs) else entry
 
-    return merge_versions(base, sides.ours, sides.theirs).mapped(merge)
-
-
-def merge_archived_entry(base: PoEntry | None, ours: PoEntry, theirs: PoEntry) -> PoEntry:
-    """Merge the versions of an entry that is out of use. If two people disagree, the result needs a review."""
-    merged = merge_entry(base, ours, theirs)
-    # Nobody should have to choose in the archive, so the choice waits until the message returns.
-    return merged.as_fuzzy() if is_disagreement(base, ours, theirs) else merged
+    return merge_versions(base, sides.ours, sides.theirs).mapped(hold_if_disputed)
