@@ -114,3 +114,14 @@ def test_the_comment_of_a_doubt_that_has_ended_does_not_hold_the_translation(pro
     run(project, "update", "--accept", SECOND)
 
     assert read_entries(project, "de")[SECOND].is_published != is_doubted_again
+
+
+def test_a_doubt_that_starts_like_an_ended_one_holds_the_translation(project):
+    edit_entry(project, "de", FIRST, notes="Doubtful: too formal")
+    reword(project, SECOND)
+    notes = read_entries(project, "de")[SECOND].notes
+    edit_entry(project, "de", SECOND, notes=f"{notes}\nDoubtful: too formal, and now the opposite")
+
+    run(project, "update", "--accept", SECOND)
+
+    assert not read_entries(project, "de")[SECOND].is_published

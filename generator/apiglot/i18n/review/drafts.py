@@ -124,8 +124,9 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
             reason, detail = held[locale, entry.key], ""  # An objection would advise --doubtful, which does not help.
         elif is_still_valid:
             # Whoever published the original had ended its doubts, even if the comments stayed.
-            ended = [DOUBTFUL + doubt for doubt in still_valid[locale, entry.key].doubts]
-            restored = entry.without_notes(*ended)
+            ended = still_valid[locale, entry.key].doubts
+            standing = [DOUBTFUL + doubt for doubt in entry.doubts if doubt not in ended]
+            restored = entry.without_notes(DOUBTFUL).with_notes(*standing)
             reason, detail = _find_objection(restored, contexts[locale], limits[locale], allow_doubts=doubtful)
         elif state in acceptable_states:
             reason, detail = _find_objection(entry, contexts[locale], limits[locale], allow_doubts=doubtful)
