@@ -10,6 +10,7 @@ from collections import defaultdict
 from itertools import count
 
 import pytest
+from apiglot.files.journal import PROJECT_JOURNAL
 from apiglot.i18n.merging.provenance import is_unedited_machine_draft
 
 from tests.i18n.chat_server import completion
@@ -474,7 +475,9 @@ def interrupt_and_resume(project, server, stop):
             # A busy machine needs longer, so only a run that has stalled is given up.
             if len(server.chats) > seen:
                 deadline, seen = time.monotonic() + 100, len(server.chats)
-            if sum(file.read_bytes().count(b"#, fuzzy") for file in project.glob("locales/uk/*/*.po")) >= half:
+            saved = sum(file.read_bytes().count(b"#, fuzzy") for file in project.glob("locales/uk/*/*.po"))
+            # The next command would undo a save that a kill interrupted.
+            if saved >= half and not (project / PROJECT_JOURNAL).exists():
                 break
         process.send_signal(stop)
         errors = process.communicate()[1]
