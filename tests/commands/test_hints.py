@@ -46,7 +46,8 @@ def test_a_stale_schema_for_editors_leads_to_sync(lights):
     lights.edit("model/.schema/api.json", "the last import left out", "an import left out")
 
     lights.run("import", "--check", code=1)
-    follow_hint(lights, lights.run("check", code=1))
+    follow_hint(lights, lights.run("check"))
+    assert "model-stale" not in lights.run("check")
 
 
 def test_an_idle_sync_prints_one_line(lights):
