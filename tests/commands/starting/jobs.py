@@ -3,12 +3,13 @@
 import os
 import re
 import subprocess
-import sys
 from pathlib import Path
 from typing import Any
 
 import yaml
 from apiglot.commands.starting.scaffold import NewProject, project_files
+
+from tests.support.warm import build_search_path
 
 ROOT = Path(__file__).parents[3]
 
@@ -19,7 +20,7 @@ def workflow(name: str) -> dict[str, Any]:
 
 def run(script: str, folder: Path, **environment: str) -> subprocess.CompletedProcess[str]:
     """A step as the runner would run it."""
-    path = f"{folder / 'bin'}:{Path(sys.executable).parent}:{os.environ['PATH']}"
+    path = f"{folder / 'bin'}:{build_search_path()}"
     return subprocess.run(
         ["bash", "-e", "-o", "pipefail", "-c", script],
         cwd=folder,

@@ -5,9 +5,7 @@ import os
 import re
 import shlex
 import shutil
-import stat
 import subprocess
-import sys
 import tomllib
 from pathlib import Path
 
@@ -141,14 +139,6 @@ def test_the_container_file_builds_or_is_sound(tmp_path: Path):
         pytest.skip("neither a Docker engine nor hadolint is here")
 
 
-def command(folder: Path) -> None:
-    """`apiglot` on the path, whatever environment the tests run in."""
-    script = folder / "bin" / "apiglot"
-    script.parent.mkdir()
-    script.write_text(f'#!/bin/sh\nexec "{sys.executable}" -m apiglot "$@"\n')
-    script.chmod(script.stat().st_mode | stat.S_IXUSR)
-
-
 CI_FILES = ("scaffold", "reusable", "action")
 
 
@@ -232,7 +222,6 @@ def pull_request(tmp_path):
     """A checkout of main, and the event of a pull request that removes a field in the first of its two commits."""
     top = tmp_path / "checkout"
     top.mkdir()
-    command(tmp_path)
     git(top, "init", "-q", "-b", "main")
     save_oven(top, "door", "heat", version="v1beta1")
     event = {"base.sha": git(top, "rev-parse", "HEAD").strip(), "base.ref": "main"}
