@@ -1,6 +1,7 @@
-"""Let the forks of server.py share compiled templates. This saves an eighth of the `plugins` tests' CPU time.
+"""Share compiled templates among the tests of one process, and among the forks of server.py.
 
-MkDocs has no such cache, and Apiglot turns its own off if a site has hooks or other plugins.
+MkDocs has no such cache, and Apiglot turns its own off if a site has hooks or other plugins. This saves an eighth of
+the `plugins` tests' CPU time.
 """
 
 import marshal
@@ -11,7 +12,8 @@ from pathlib import Path
 
 from jinja2 import Environment
 
-INSTALLED = (f"{sys.prefix}/", f"{Path(__file__).parents[3]}/templates/")
+ROOT = Path(__file__).parents[3]
+INSTALLED = (f"{sys.prefix}/", f"{ROOT}/templates/", f"{ROOT}/generator/")
 """Only these templates are shared. Those that a test writes may depend on its own filters."""
 SETTINGS = (
     *("autoescape", "finalize", "optimized", "trim_blocks", "lstrip_blocks", "keep_trailing_newline"),
