@@ -2,6 +2,9 @@
 
 import json
 import re
+import sys
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import pytest
 import yaml
@@ -117,6 +120,16 @@ def test_a_source_outside_the_repository_is_imported_but_not_listed(apiglot, ope
     assert "../shop.json is not in the repository" in result.output
     config = Project.load("api").config
     assert (config.sources, config.title) == ({}, "Shop")
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="no /dev/shm")
+def test_a_source_in_shared_memory_is_listed(apiglot):
+    with TemporaryDirectory(dir="/dev/shm") as folder:
+        write(Path(folder), {"shop.json": rest_document("/carts")})
+
+        apiglot("init", folder, f"{folder}/shop.json", "--locales", "en")
+
+        assert "shop.json" in Path(folder, "apiglot.yml").read_text("utf-8")
 
 
 def test_a_glob_matches_folders_unless_it_matches_files(operator):

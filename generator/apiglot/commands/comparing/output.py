@@ -14,6 +14,9 @@ from apiglot.changes.reports.verdict import format_verdict
 from apiglot.files.plan import convert_os_error, locate_errors_in, plan_files, read_files
 from apiglot.files.writing import apply_plan
 
+_STREAM_FOLDERS = (Path("/dev"), Path("/dev/fd"))
+"""Not the other folders below /dev: /dev/shm has ordinary files."""
+
 
 def render_report(
     report: Report, form: str, where: Locator, paint: Callable[[Line], str] = strip_styles
@@ -46,7 +49,7 @@ def write_report(report: Report, form: str, where: Locator, file: Path) -> None:
     text = "\n".join(render_report(report, form, where)).rstrip("\n") + "\n"
     content = text.encode(errors="replace")
     # A link such as /dev/stdout can lead to the file to which the shell redirects the output.
-    if file.is_char_device() or file.is_fifo() or file.is_relative_to("/dev"):
+    if file.is_char_device() or file.is_fifo() or file.parent in _STREAM_FOLDERS:
         _append(file, content)
         return
     file = file.resolve() if file.is_symlink() else file

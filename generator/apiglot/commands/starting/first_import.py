@@ -13,6 +13,7 @@ from apiglot.commands.importing.planning import Import, ImportRequest, plan_impo
 from apiglot.commands.starting.scaffold import NewProject, project_files
 from apiglot.config import FILE_NAME, parse_config
 from apiglot.errors import SourceError
+from apiglot.sources.reading.path_guard import DESCRIPTORS
 from apiglot.workspace.source_files import STDIN, find_source_folders
 from apiglot.workspace.state import ProjectState, find_repository_top
 
@@ -56,7 +57,7 @@ def list_unrecorded(folder: Path, patterns: Sequence[str]) -> list[str]:
 
 def _can_record(folder: Path, pattern: str) -> bool:
     """Return whether another checkout of the project would find a source at the same relative path."""
-    if pattern == STDIN or Path(pattern).is_fifo() or pattern.startswith("/dev/"):
+    if pattern == STDIN or Path(pattern).is_fifo() or pattern.startswith(DESCRIPTORS):
         return False
     top = find_repository_top(folder)
     has_repository = (top / ".git").exists()

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from apiglot.errors import SourceError, UnreadableSourceError
 
-_DESCRIPTORS = ("/dev/fd/", "/dev/stdin", "/proc/self/fd/")
+DESCRIPTORS = ("/dev/fd/", "/dev/stdin", "/proc/self/fd/")
 """A shell passes pipes and redirections under these names, which are links."""
 
 
@@ -78,7 +78,7 @@ def create_path_guard(pattern: Path, source_root: Path | None, where: str) -> Pa
         OutsideRootError: The name leads through a link to another folder.
     """
     named = pattern.absolute()
-    if named.as_posix().startswith(_DESCRIPTORS):
+    if named.as_posix().startswith(DESCRIPTORS):
         return PathGuard(descriptor=named)
     may_be_glob = not os.path.lexists(named)
     if may_be_glob:
