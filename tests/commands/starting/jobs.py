@@ -56,7 +56,7 @@ def run_job(name, top, *, only=(), ack="", package=PACKAGE, **given):
     outputs = top.parent / "outputs"
     variables = {"RUNNER_TEMP": str(top.parent), "GITHUB_STEP_SUMMARY": str(top.parent / "summary.md")}
     variables["GITHUB_OUTPUT"] = str(outputs)
-    variables["PATH"] = f"{top.parent / 'bin'}:{os.environ['PATH']}"
+    variables["PATH"] = f"{top.parent / 'bin'}:{build_search_path()}"
     if name == "scaffold":
         files = dict(project_files(NewProject(locales=("en",), below=f"{PROJECT}/", package=package)))
         document = yaml.safe_load(files[".github/workflows/apiglot.yml"])
