@@ -13,7 +13,8 @@ from tests.support.warm import find_warm_programs
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform != "linux", reason="other systems use real starts")]
 IS_WARM = "import sys; print('material.templates' in sys.modules)"
-WAIT = "import time; print(flush=True); time.sleep(600)"
+WAIT = "import time\nprint(flush=True)\nfor _ in range(600): time.sleep(0.1)\nprint('still running')"
+"""One long sleep could miss a signal that comes just before it."""
 
 
 @pytest.mark.parametrize(

@@ -7,6 +7,7 @@ import _signal
 import _socket
 import marshal
 import os
+import select
 import sys
 
 
@@ -27,12 +28,15 @@ def main():
     os.chdir(folder)
     connection.sendmsg([b"\0"], [(_socket.SOL_SOCKET, _socket.SCM_RIGHTS, rights)])
     connection.sendall(request)
-    with open(connection.fileno(), "rb", closefd=False) as replies:
+    with open(connection.fileno(), "rb", buffering=0, closefd=False) as replies:
         pid = int(replies.readline())
         if not pid:
             os.execv(sys.executable, [sys.executable, *arguments])  # noqa: S606 - the server declined
         for number in (_signal.SIGINT, _signal.SIGTERM):
             _signal.signal(number, lambda number, _: os.kill(pid, number))
+        # Python handles a signal that comes just before a blocking call only when that call returns.
+        while not select.select([connection], [], [], 1)[0]:
+            pass
         exit_code = int(replies.readline())
     # A shell reports death by a signal in the same way.
     os._exit(exit_code if exit_code >= 0 else 128 - exit_code)
