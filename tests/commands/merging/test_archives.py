@@ -28,14 +28,27 @@ def test_a_doubt_about_a_built_in_text_outlives_its_approval_if_both_are_archive
     assert merge_archived(*(DOUBTED, APPROVED)[::order]).is_withdrawn
 
 
-def test_a_doubt_about_a_built_in_text_outlives_an_archived_approval():
-    ours = create_catalog("hall", DOUBTED)
+def merge_displaced(stayed, archived):
+    ours = create_catalog("hall", stayed)
     sides = Sides(create_catalog("hall", PoEntry(msgid=KNOWN)), ours, create_catalog("hall"))
-    catalogs = {"hall.po": ours, "archive.po": create_catalog("archive", APPROVED)}
-
+    catalogs = {"hall.po": ours, "archive.po": create_catalog("archive", archived)}
     update_displaced_entries("hall.po", sides, catalogs)
+    (merged,) = (entry for catalog in catalogs.values() for entry in catalog.entries)
+    return merged
 
-    assert [True] == [entry.is_withdrawn for catalog in catalogs.values() for entry in catalog.entries]
+
+@each_order
+def test_a_doubt_about_a_built_in_text_outlives_its_approval_if_one_is_archived(order):
+    assert merge_displaced(*(DOUBTED, APPROVED)[::order]).is_withdrawn
+
+
+@each_order
+def test_a_new_wording_ends_a_doubt_about_a_built_in_text_if_one_is_archived(order):
+    reworded = PoEntry(msgid=KNOWN, msgstr=BELL_UK)
+
+    merged = merge_displaced(*(DOUBTED, reworded)[::order])
+
+    assert (BELL_UK, True) == (merged.msgstr, merged.translated)
 
 
 @each_order
