@@ -7,7 +7,7 @@ import shlex
 import pytest
 
 from tests.commands.merging.lamps import CORRECTION, MISTAKE, WAYS, Lamps
-from tests.i18n.projects import po_file
+from tests.i18n.projects import edit_entry, po_file
 
 SENTENCE = "It is checked every minute."
 pytestmark = pytest.mark.slow
@@ -121,6 +121,22 @@ def test_a_picked_text_does_not_return_after_the_other_branch_has_rejected_and_a
 
     assert lamps.published is None
     assert reject is Lamps.withdraw or CORRECTION in lamps.entry.msgstr + lamps.entry.notes
+
+
+@pytest.mark.parametrize("way", ["merge", "merge back"])
+def test_an_archived_correction_returns_although_another_archived_message_has_its_text(lamps, way):
+    twin = "Covers each lit lamp. It is checked evry minute."
+    lamps.change("  fields:\n", f"  fields:\n  - name: twin\n    type: string\n    description: {twin}\n")
+
+    def correct_both_and_change():
+        edit_entry(lamps.folder, "bg", twin, "common", msgstr=CORRECTION, flags=(), previous="", notes="")
+        lamps.correct()
+        lamps.change("evry", "no")
+
+    lamps.diverge(correct_both_and_change, lambda: lamps.translate(lamps.entry.msgid), way)
+    lamps.change("no minute", "evry minute")
+
+    assert lamps.published == CORRECTION
 
 
 @each_rejection

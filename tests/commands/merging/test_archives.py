@@ -33,7 +33,7 @@ def merge_displaced(stayed, archived):
     sides = Sides(create_catalog("hall", PoEntry(msgid=KNOWN)), ours, create_catalog("hall"))
     catalogs = {"hall.po": ours, "archive.po": create_catalog("archive", archived)}
     update_displaced_entries("hall.po", sides, catalogs)
-    (merged,) = (entry for catalog in catalogs.values() for entry in catalog.entries)
+    (merged,) = {entry for catalog in catalogs.values() for entry in catalog.entries}
     return merged
 
 
