@@ -88,15 +88,36 @@ def test_a_reviewed_translation_survives_every_release(tmp_path):
 
     for (_, old_document), (release, document) in pairwise(releases.items()):
         review_everything(project, old_document)
-        before = index_fields(list_entries(project))
+        old_entries = list_entries(project)
 
         run(project, "import", document, "--update")
 
         entries = list_entries(project)
-        now = index_fields(entries)
+        before, now = index_fields(old_entries), index_fields(entries)
+        for field, text in list_converged_texts(old_entries, entries):
+            before[field].discard(text)
         print(f"\n{release}, words: {format_words(count_words(entries))}")
         assert len(Project.load(project).api.sources) == 1
         assert [entry.comment for entry in entries if has_lost_translation(entry, entries, before, now)] == []
+
+
+def list_converged_texts(old_entries, entries):
+    """Yield the field and old text of each paragraph whose successor has the translation of another API version.
+
+    In 1.35, two versions' different limits of `sharedCounters` became one message, which has room for one translation.
+    """
+    old_texts = {reference: entry.msgid for entry in old_entries for reference in entry.references}
+    paragraphs = {(VERSION.sub(".", reference), text) for reference, text in old_texts.items()}
+    successors = {}
+    for entry in entries:
+        for reference in entry.references:
+            successors.setdefault(reference.rpartition(":")[0], []).append(entry)
+
+    for reference, text in old_texts.items():
+        place = reference.rpartition(":")[0]
+        for successor in successors.get(place, ()):
+            if successor.previous != text and (VERSION.sub(".", reference), successor.previous) in paragraphs:
+                yield VERSION.sub(".", place), text
 
 
 def has_lost_translation(entry, entries, before, now):
