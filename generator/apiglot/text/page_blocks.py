@@ -18,7 +18,7 @@ from markdown import Markdown
 from markdown.util import HTML_PLACEHOLDER_RE
 
 from apiglot.record import Record
-from apiglot.text.page_msgids import create_msgid, list_comments
+from apiglot.text.page_msgids import create_msgid, has_prose, list_comments
 
 BlockKind = Literal["paragraph", "heading", "list item", "cell", "term", "title", "tab", "link", "image"]
 """A title is that of an admonition. A link or an image is alone in its block, and only its text is translated."""
@@ -36,7 +36,9 @@ _NOT_PROSE = re.compile(
     r"|\{#\s(?s:(?:(?!#\}).)*\n(?:(?!#\}).)*)#\}|^[ \t]*\{#\s(?:(?!#\}).)*#\}[ \t]*$"  # A comment of mkdocs-macros.
     r"|^[ \t]*:::[ \t].*(?:\n[ \t]+\S.*)*"  # A plugin's directive, with its options.
     r"|^[ \t]*(?:\$\$|\\\[)[ \t]*$(?s:.*?)^[ \t]*(?:\$\$|\\\])[ \t]*$"  # A formula.
-    r"|^[ \t]*\$\$.+\$\$[ \t]*$"  # `$$ a + b $$`
+    r"|^[ \t>]*\$\$.+\$\$[ \t]*$"  # `$$ a + b $$`
+    r"|^[ \t>]*\$\$[^$\n]+(?:\n[ \t]*[^$\s][^$\n]*)+\$\$[ \t]*$"  # The same on several lines.
+    r"|^[ \t>]*\\\[(?=.*(?:[=^]|\\[a-z])).*\\\][ \t]*$"  # `\[ a = b \]`, but not `\[Deprecated\]`
     r"|^[ \t]*\\begin\{(?P<environment>[a-z]+\*?)\}(?s:.*?)\\end\{(?P=environment)\}[ \t]*$"  # `\begin{align}`
     r"|^[ \t]*\[(?:TOC|TAGS)\][ \t]*$",
     re.MULTILINE,
@@ -47,11 +49,14 @@ _SLASHES = re.compile(
 """`/// note | Fees` of pymdownx.blocks with its options, or the `///` that ends the block."""
 _FOOTNOTE = re.compile(r"^ {0,3}\[\^[^\]]*\]:\s*", re.MULTILINE)
 """The `[^1]: ` that starts a footnote."""
+_CALLOUT_TYPE = r"\[![\w |-]+\][-+]?"
+_CALLOUT = re.compile(rf"^(?P<quote>[ \t]*>[ \t>]*){_CALLOUT_TYPE}[ \t]*(?P<title>.*)", re.MULTILINE)
+"""`> [!WARNING] Hot glass`, the first line of an alert as GitHub has them."""
 
 _TITLE = re.compile(
-    r"^[ \t>]*(?:[-*+] +|\d+\. +|: +)?(?:!!!|\?\?\?\+?|(?P<tab>===)[+!]*)"
-    r' *(?P<type>[\w-]+)?(?: +[\w-]+)*(?: *"(?P<quoted>.*)")?(?= *$)'
-    r"|^[ \t]*/{3,} *(?P<name>[\w-]+)(?: *\| *(?P<bare>.*\S))?(?= *$)",
+    r"^[ \t>]*(?:(?:[-*+:]|\d+\.)[ \t]+)?(?:!!!|\?\?\?\+?|(?P<tab>===)[+!]*)"
+    r'[ \t]*(?P<type>[\w-]+)?(?:[ \t]+[\w-]+)*(?:[ \t]*"(?P<quoted>.*)")?(?=[ \t]*$)'
+    r"|^[ \t]*/{3,}[ \t]*(?P<name>[\w-]+)(?:[ \t]*\|[ \t]*(?P<bare>.*\S))?(?=[ \t]*$)",
     re.MULTILINE,
 )
 """`!!! tip "Fees"`, `=== "Linux"`, `/// note | Fees`, or one of these without a title."""
@@ -65,9 +70,11 @@ _UNTITLED_BLOCK = re.compile(r"html|.*caption")
 
 _BLOCK_END = re.compile(rf" {{2,}}\n|{HTML_PLACEHOLDER_RE.pattern}")
 """A hard line break, or the placeholder of an HTML block, whose number is the only group. Either ends a message."""
-_BEFORE = re.compile(r"(?:\A(?:[ \t>#]|[-*+:] |\d+\. |\[\^[^\]]*\]:)*|\A(?![ \t]*///).*(?:\||<\w+[^<>]*>)[ \t]*)\Z")
+_BEFORE = re.compile(
+    rf"(?:\A(?:[\s>#]|[-*+:]\s|\d+\.\s|\[\^[^\]]*\]:|{_CALLOUT_TYPE})*|\A(?![ \t]*///).*(?:\||<\w+[^<>]*>)\s*)\Z"
+)
 """What can precede a block on its line: the marks of its containers, a cell's border, or `<p markdown>`."""
-_AFTER = re.compile(r"[ \t#]*(?:$|\||</)", re.MULTILINE)
+_AFTER = re.compile(r"(?:[^\S\n]|#)*(?:$|\||</)", re.MULTILINE)
 """What can follow it: the closing `##` of a heading, a cell's border, or `</p>`."""
 _WORD = re.compile(r"[^ \t\n]+")
 _PROSE_GAP = re.compile(r"[ \t]*\n[ \t>]*|[ \t]+")
@@ -78,11 +85,20 @@ _CODE_GAP = re.compile(r"[\s>]+")
 _ATTRIBUTES = r"\{[^{}%\n][^{}\n]*\}"
 _PARTS = re.compile(rf"(?:\[[ xX]\] +)?(?P<text>.*?)(?:\s+(?P<attributes>{_ATTRIBUTES}))?", re.DOTALL)
 """`[x] Done { #done }`"""
+_PARTS_OF_PARAGRAPH = re.compile(
+    rf"(?:\[[ xX]\]\s+)?(?P<text>.*?)(?:[ \t]*\n[ \t>]*(?P<attributes>{_ATTRIBUTES}))?", re.DOTALL
+)
+"""Outside headings, terms and cells, `attr_list` wants its own line. So `Set it to {name}` is all text."""
 _ALONE = re.compile(
     rf"(?:\[(?=!))?(?P<image>!?)\[(?P<text>[^\[\]]+)\](?:\([^()]*\)|\[[^\[\]^][^\[\]]*\])"
     rf"(?:{_ATTRIBUTES})?(?:\]\([^()]*\))?"
 )
 """`![A lamp](lamp.png){ width=50 }`, `[Fees](fees.md)`, or such an image inside a link."""
+_ROW = re.compile(r"\|.*\|", re.DOTALL)
+"""Rows that a line such as `{% if beta -%}` has cut off from their table."""
+_NOT_SHOWN = re.compile(
+    r"<!--.*?-->|<(script|style|pre|code|svg)\b.*?</\1>|<[^<>]*>|\{%.*?%\}", re.DOTALL | re.IGNORECASE
+)
 
 
 class PageBlock(Record, frozen=True, kw_only=True):
@@ -105,6 +121,12 @@ class PageBlock(Record, frozen=True, kw_only=True):
         """Whether this is a title that the page does not spell out."""
         return self.start == self.end
 
+    def read(self, markdown: str) -> str:
+        """Return the text as the page has it, with its line breaks and comments, but without `attributes`."""
+        if self.is_implicit:
+            return self.msgid
+        return markdown[self.start : self.end].removesuffix(self.attributes).rstrip(" \t")
+
 
 class Heading(NamedTuple):
     """A heading, which may have no words to translate."""
@@ -121,6 +143,8 @@ class PageParts(NamedTuple):
 
     blocks: list[PageBlock]
     headings: list[Heading]
+    unlisted: list[int]
+    """The positions of the prose that is in no block, such as `<p>Fees</p>`."""
 
 
 def find_page_blocks(markdown: str) -> list[PageBlock]:
@@ -132,7 +156,7 @@ def find_page_parts(markdown: str) -> PageParts:
     """Return the blocks with the headings, all of which decide the anchor of a repeated heading."""
     finder = _BlockFinder(markdown)
     blocks = sorted(finder.find_blocks(), key=lambda block: block.start)
-    return PageParts(blocks, finder.headings)
+    return PageParts(blocks, finder.headings, sorted(finder.unlisted))
 
 
 @cache
@@ -160,9 +184,11 @@ class _BlockFinder:
         self._position = 0
         """The end of the last block that was found."""
         self.headings: list[Heading] = []
+        self.unlisted: list[int] = []
 
     def find_blocks(self) -> Iterator[PageBlock]:
         text = _SLASHES.sub(_blank_match, self._page)
+        text = _CALLOUT.sub(r"\g<quote>\g<title>  ", text)  # The line break keeps the title from the body.
         # The extension would move footnotes to the end. They are written like list items, so they are read as such.
         lines = _FOOTNOTE.sub("\n* ", text).split("\n")
         for preprocessor in self._parser.preprocessors:
@@ -191,12 +217,24 @@ class _BlockFinder:
         """Yield the blocks of the text in an element, and blank out the HTML between them."""
         parts = _BLOCK_END.split(content)
         for text, html_number in zip(parts[::2], [*parts[1::2], None], strict=True):
+            block = None
+            start = self._position
             if span := self._search(text, _PROSE_GAP):
                 start, self._position = span
-                if block := self._create_block(text.strip(), tag, start, self._position):
-                    yield block
+                block = self._create_block(text.strip(), tag, start, self._position)
+            if block:
+                yield block
+            else:
+                self._note_unlisted(_PARTS.fullmatch(text.strip())["text"], start)  # type: ignore[index]
             if html_number:
-                self._skip(str(self._parser.htmlStash.rawHtmlBlocks[int(html_number)]))
+                html = str(self._parser.htmlStash.rawHtmlBlocks[int(html_number)])
+                self._note_unlisted(html, self._position)
+                self._skip(html)
+
+    def _note_unlisted(self, text: str, start: int) -> None:
+        shown = _NOT_SHOWN.sub(" ", text)
+        if has_prose(shown):
+            self.unlisted.append(max(start, self._markdown.find(shown.split()[0], start)))
 
     def _skip(self, text: str) -> None:
         """Blank out the next occurrence of code or HTML."""
@@ -223,7 +261,8 @@ class _BlockFinder:
     def _create_block(self, written: str, tag: str, start: int, end: int) -> PageBlock | None:
         """Return the block of a text that the page has from `start` to `end`, unless it has nothing to translate."""
         # The parser's text lacks the indentation and the marks of a quotation, so only the page has the positions.
-        parts, placed = _PARTS.fullmatch(written), _PARTS.fullmatch(self._page, start, end)
+        pattern = _PARTS if tag in {*_HEADINGS, "dt", "td", "th"} else _PARTS_OF_PARAGRAPH
+        parts, placed = pattern.fullmatch(written), pattern.fullmatch(self._page, start, end)
         if parts is None or placed is None:
             return None
         if tag in _HEADINGS:
@@ -233,6 +272,8 @@ class _BlockFinder:
                 return None  # Its anchor depends on the macro's value, so a translation would break links.
             return self._place(parts["text"], "heading", (placed.start("text"), end), attributes)
 
+        if tag not in {"td", "th"} and _ROW.fullmatch(written):
+            return None  # The site reads several cells here, which a mark or one line would join.
         alone, placed_alone = _ALONE.fullmatch(parts["text"]), _ALONE.fullmatch(self._page, *placed.span("text"))
         if alone and placed_alone:
             return self._place(alone["text"], "image" if alone["image"] else "link", placed_alone.span("text"))

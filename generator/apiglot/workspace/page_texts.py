@@ -10,6 +10,7 @@ from apiglot.config import FILE_NAME, ConfigFile
 from apiglot.errors import ConfigError
 from apiglot.i18n.catalogs.harvested_pages import read_harvested_pages
 from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.page_lines import find_first_line
 from apiglot.i18n.extraction.page_texts import PageText, SplitPage, create_page_messages, list_page_texts
 from apiglot.listing.files import Folder, list_locale_files, scan_folder, split_page
 from apiglot.listing.home_page import is_starter
@@ -55,6 +56,27 @@ def read_page_texts(
             pages.append(SplitPage(file, texts, tuple(borrowers[src_uri])))
     splits.save()
     return create_page_messages(pages)
+
+
+def describe_unlisted_prose(root: Path, messages: Iterable[Message]) -> list[str]:
+    """Return a line for each page of some messages that has prose in no message, such as `<p>Fees</p>`."""
+    found = CachedResults(root, "unlisted-prose", list[int])
+    warnings = []
+    for file in sorted({path.owner for message in messages for path in message.paths}):
+        content = (root / file).read_bytes()
+        if lines := found.recall((file, digest(content)), partial(_list_unlisted_lines, content)):
+            more = f" and {len(lines) - 1} more" if lines[1:] else ""
+            warnings.append(f"{file}:{lines[0]}{more}: this text is in no message, so no catalog can translate it")
+    found.save()
+    return warnings
+
+
+def _list_unlisted_lines(content: bytes) -> list[int]:
+    from apiglot.text.page_blocks import find_page_parts  # noqa: PLC0415 - it loads Python-Markdown
+
+    markdown, _ = split_page(content)
+    first = find_first_line(content, markdown)
+    return [first + markdown.count("\n", 0, position) for position in find_page_parts(markdown).unlisted]
 
 
 def _require_known_pages(settings: SiteSettings) -> None:

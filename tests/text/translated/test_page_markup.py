@@ -22,7 +22,7 @@ from markdown import Markdown
         ("The [terms](terms.md){ target=_blank }.", "Die [AGB](terms.md){ onclick=a }.", "has “{ onclick=a }”"),
         ("Done :material-check:", "Fertig :material-check:{ onclick=a }", "has “{ onclick=a }”"),
         ("Text.", '--8<-- "private.md"', "has “8<”"),
-        ("Use `name`.", "Nimm `{{ config }}`.", "has “{{ config }}”"),
+        ("Use `name`.", "Nimm `{{ config }}`.", "has “`{{ config }}`”"),
         ("Use {{ name }}.", "Nimm es.", "lacks the “{{ name }}”"),
         ("Use `v1{% if a %}.1{% endif %}`.", "Nimm `v1.1{% if a %}{% endif %}`.", "has “`v1.1{% if"),
         ("Free.", "{% if a %}Gratis", "has “%}”"),
@@ -50,12 +50,25 @@ def test_other_markup_is_refused(msgid: str, translation: str, difference: str):
         ("`a` is [new](a.md){#new}, unlike `b`.", "`a` ist [neu](a.md){#new}, anders als `b`."),
         ("Write `{% if a %}` first.", "Schreibe zuerst `{% if a %}`."),
         ("{{ name }} is {{ name }}.", "So ist {{ name }}."),
-        ("`--all` applies if a < b.", "`--all` gilt,<br>wenn a < b."),
+        ("`--all` applies if a > b.", "`--all` gilt,<br>wenn a > b."),
         (r"It takes $\frac{n}{2}$ days.", r"Es dauert $\frac{n}{2}$ Tage."),
     ],
 )
 def test_the_markup_of_the_source_is_shown_as_written(msgid: str, translation: str):
     assert translation == prepare_translation(translation, msgid, "paragraph")
+
+
+@pytest.mark.parametrize(
+    ("msgid", "translation", "written"),
+    [
+        ("Days 1 to 3", "1~3일", "1&#126;3일"),
+        ("A{{ x }}", '--8{{ x }}<-- "a"', '--8{{ x }}&#60;-- "a"'),
+        ("Use [[ a ]]", "[[ a ]] [[ b ]]", "[[ a ]] &#91;&#91; b &#93;&#93;"),
+        ("Use `<a>`.", "`<a>` `<b>`", "`<a>` <code>&#60;b&#62;</code>"),
+    ],
+)
+def test_a_sign_that_the_source_lacks_is_an_entity(msgid: str, translation: str, written: str):
+    assert written == prepare_translation(translation, msgid, "paragraph")
 
 
 PAGE = """\

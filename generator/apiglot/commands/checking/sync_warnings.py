@@ -20,6 +20,10 @@ def list_sync_warnings(project: ProjectState, *, has_imported: bool, has_changes
     warnings = [f"{finding.file}:{finding.line}: {finding.advice}" for finding in mistakes]
     idle_patterns = apply_ignores(find_idle_page_patterns(project), project.config.checks.ignore, {}, ())
     warnings += [f"{idle.file}: {idle.advice}" for idle in idle_patterns if idle.check == "setting-unused"]
+    if has_changes and project.config.translations.pages:
+        from apiglot.workspace.page_texts import describe_unlisted_prose  # noqa: PLC0415 - few projects need it
+
+        warnings += describe_unlisted_prose(project.root, project.languages.page_texts)
     missing = list_missing_sources(project)
     # "Up to date" says nothing about an untracked source, which `sync` does not read.
     sources = () if has_changes else iter_unchecked_sources(project)

@@ -13,6 +13,7 @@ from pathlib import Path
 from markdown import Markdown
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.pages import Page
+from msgspec.structs import replace
 
 from apiglot.config import PSEUDO_LOCALE, ConfigFile
 from apiglot.document import phrases
@@ -34,9 +35,11 @@ from apiglot.text.page_blocks import Heading, PageBlock, find_page_parts
 from apiglot.text.translated.direction import is_right_to_left
 from apiglot.text.translated.page_marks import mark_draft, mark_language
 from apiglot.text.translated.page_markup import join_lines
-from apiglot.text.translated.page_rewriting import escape_translation, rewrite_page
+from apiglot.text.translated.page_rewriting import break_list_lines, escape_translation, rewrite_page
+from apiglot.text.translated.page_signs import may_have_macro
 
-_HEADING_ID = re.compile(r'^<h1\b[^>]* id="([^"]*)"', re.MULTILINE)
+_HEADING_ID = re.compile(r'^<h1\b[^>]* id="([^"]*)"|^<p>#', re.MULTILINE)
+"""With pymdownx.saneheaders, `#123 is fixed` is a paragraph."""
 _WITH_BADGE = frozenset({"paragraph", "list item", "cell", "link"})
 """The blocks that show their language, or that they are drafts, in a badge. A heading also goes into the contents."""
 _WITHOUT_TAGS = frozenset({"image", "tab"})
@@ -78,7 +81,7 @@ class CatalogPages:
         src_uri = page.file.src_uri
         if not select_catalog_pages(self._project, [src_uri]):
             return markdown
-        blocks, headings = find_page_parts(markdown)
+        blocks, headings, _ = find_page_parts(markdown)
         keys = list_page_keys(src_uri, page.meta, blocks)
         self._shown[src_uri] = self._look_up(keys)
         texts = [self._shown[src_uri][key] for key in keys]
@@ -86,9 +89,12 @@ class CatalogPages:
             return markdown
 
         meta_texts = dict(zip(list_meta_texts(page.meta), texts, strict=False))
+        # mkdocs-macros also runs the title, with the site's own delimiters.
+        if (title := meta_texts.get("title")) and may_have_macro(join_lines(title.text), title.source):
+            meta_texts["title"] = replace(title, state="fallback")
         block_texts = list(zip(blocks, texts[len(meta_texts) :], strict=True))
         translated_starts = {block.start for block, text in block_texts if self._is_translated(text)}
-        anchors = self._find_anchors(headings)
+        anchors = self._find_anchors(markdown, headings)
         coverage = self._measure(self._shown[src_uri].values())
         page.meta[TRANSLATION] = PageTranslation(
             # The pseudo-locale has no translator to tell.
@@ -105,10 +111,12 @@ class CatalogPages:
         changes = []
         for block, text in block_texts:
             if self._is_translated(text):
-                changes.append((block, self._format_translation(block, text)))
-            elif block.kind not in _WITHOUT_TAGS:
-                changes.append((block, self._mark_untranslated(block, coverage)))
-        return rewrite_page(markdown, changes, anchors)
+                changes.append((block, break_list_lines(self._format_translation(block, text), block.read(markdown))))
+            # A tag would hide a formula from an extension that looks for it at the start of a block.
+            elif block.kind not in _WITHOUT_TAGS and not block.msgid.startswith(("$$", "\\[")):
+                changes.append((block, self._mark_untranslated(block.read(markdown), block, coverage)))
+        # A mark does not change an anchor, and the site knows an untranslated heading's better than `_find_anchors`.
+        return rewrite_page(markdown, changes, {start: anchors.get(start, "") for start in translated_starts})
 
     def _look_up(self, keys: Iterable[MessageKey]) -> dict[MessageKey, Localized]:
         return {(context, msgid): self._translations.lookup(msgid, context) for context, msgid in keys}
@@ -138,12 +146,12 @@ class CatalogPages:
     def _draft_label(self) -> str:
         return self._labels.gettext(phrases.DRAFT.msgid, phrases.DRAFT.context)
 
-    def _mark_untranslated(self, block: PageBlock, coverage: PageCoverage) -> str:
+    def _mark_untranslated(self, written: str, block: PageBlock, coverage: PageCoverage) -> str:
         source = self._folders.lender
         # On a page that is mostly untranslated, one notice replaces the badges.
         has_badge = block.kind in _WITH_BADGE and not coverage.is_mostly_english
         direction = "rtl" if is_right_to_left(source) else "ltr"
-        return mark_language(block.msgid, language_tag(source), direction, has_badge=has_badge)
+        return mark_language(written, language_tag(source), direction, has_badge=has_badge)
 
     def _measure(self, texts: Collection[Localized]) -> PageCoverage:
         """Count the words of each distinct text once, as on a page of the reference."""
@@ -159,10 +167,11 @@ class CatalogPages:
             built_in="own" if any(text.origin == "built-in" for text in texts) else "",
         )
 
-    def _find_anchors(self, headings: Sequence[Heading]) -> dict[int, str]:
+    def _find_anchors(self, markdown: str, headings: Sequence[Heading]) -> dict[int, str]:
         """Return the anchor that each heading has in the source language, by its `start`."""
-        html = self._converter.reset().convert("\n\n".join(f"# {heading.text}" for heading in headings))
-        return dict(zip((heading.start for heading in headings), _HEADING_ID.findall(html), strict=False))
+        lines = (f"#{'' if markdown.endswith('#', 0, each.start) else ' '}{each.text}" for each in headings)
+        anchors = _HEADING_ID.findall(self._converter.reset().convert("\n\n".join(lines)))
+        return {heading.start: anchor for heading, anchor in zip(headings, anchors, strict=False) if anchor}
 
     @cached_property
     def _converter(self) -> Markdown:

@@ -57,6 +57,8 @@ _PAIRED_MARKS = f"{_PAIRED_STARS}|{_PAIRED_UNDERSCORES}"
 _TOUCHING_LITERAL = f"{_UNSPACED_CHARACTER}{make_literal('*')}[{UNSPACED}]"
 _SINGLE_OPENING = f"{_UNSPACED_CHARACTER}{make_opening('*')}(?!{make_opening('*')})"
 _UNSPACED_LETTER = f"[{UNSPACED}]"
+_TAGS = {1: ("<em>", "</em>"), 2: ("<strong>", "</strong>"), 3: ("<strong><em>", "</em></strong>")}
+"""By the length of the mark."""
 
 
 def protect_quoted_marks(text: str) -> str:
@@ -112,6 +114,25 @@ def settle_marks(translation: str, source: str, *, is_markdown: bool = False) ->
         is_left_to_parser = is_markdown and not is_known_literal
         if not is_escaped and not is_left_to_parser:
             characters[position] = make_literal(characters[position])
+    return "".join(characters)
+
+
+def spell_touching_emphasis(translation: str, source: str) -> str:
+    """Write emphasis that touches a word as HTML, which Markdown reads with any setting: `<em>램프</em>의`."""
+    if translation.isascii():
+        return translation
+    settled = settle_marks(translation, source, is_markdown=True)
+    if settled == translation:
+        return translation
+    prose = mask_code_and_urls(translation)
+    characters = list(translation)
+    for start, end, mark in _find_pairs(prose, 0, len(prose)):
+        neighbours = prose[max(start - 1, 0) : start] + prose[end : end + 1]
+        if settled.startswith(make_opening(mark), start) and re.search(_UNSPACED_LETTER, neighbours):
+            opening, closing = _TAGS[len(mark)]
+            padding = [""] * (len(mark) - 1)
+            characters[start : start + len(mark)] = [opening, *padding]
+            characters[end - len(mark) : end] = [closing, *padding]
     return "".join(characters)
 
 

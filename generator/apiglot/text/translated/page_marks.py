@@ -2,11 +2,16 @@
 
 import re
 
+LIST_MARKER = re.compile(r"((?:\A|\n[ \t>]*)(?:\d+|[A-Za-z#]|[ivxlcdm]+|[IVXLCDM]+)[.)][ \t]+)")
+"""`a. ` or `1) ` at the start of a line. With pymdownx.fancylists it starts a list item, and otherwise it is text."""
+
 
 def mark_language(text: str, language: str, direction: str, *, has_badge: bool) -> str:
     """Return the Markdown of an untranslated block with its language. content.css shows the badge."""
     badge = ' class="english"' if has_badge else ""
-    return f'<span lang="{language}" dir="{direction}"{badge}>{text}</span>'
+    parts = LIST_MARKER.split(text) if LIST_MARKER.match(text) else [text]
+    parts[::2] = [part and f'<span lang="{language}" dir="{direction}"{badge}>{part}</span>' for part in parts[::2]]
+    return "".join(parts)
 
 
 def mark_draft(text: str, label: str) -> str:
@@ -16,7 +21,7 @@ def mark_draft(text: str, label: str) -> str:
 
 def remove_marks(markdown: str) -> str:
     """Return a translated page for its Markdown copy: without marks of language, and with drafts labelled as text."""
-    # The text of a block is on one line, and can have spans of its own.
+    # The text of a block can have several lines, and spans of its own.
     span = r"<span\b[^<>]*>(?:(?!</?span\b).)*</span>"
-    mark = rf'<span lang="[\w-]+" dir="(?:ltr|rtl)"(?: class="english")?>((?:`[^`\n]*`|{span}|.)*?)</span>'
+    mark = rf'<span lang="[\w-]+" dir="(?:ltr|rtl)"(?: class="english")?>((?:`[^`\n]*`|{span}|.|\n)*?)</span>'
     return re.sub(r'<em class="draft">([^<>]*)</em>', r"*(\1)*", re.sub(mark, r"\1", markdown))

@@ -2,7 +2,7 @@
 
 For "Read the [terms](terms.md).", the translation "Lies die [AGB](agb.md)." has a link that its source lacks, so
 `find_markup_difference` refuses it. It may change emphasis, code, the words of a `title`, and the address of a web
-link. `escape_stray_marks` deals with the signs that are markup only by accident, such as a backtick for an apostrophe.
+link. page_signs.py escapes every other sign that could be markup.
 
 The texts are scanned and not rendered, because the result must hold with any extension and plugin of the site.
 """
@@ -14,9 +14,11 @@ from typing import NamedTuple
 from apiglot.text.page_msgids import CODE_SPAN
 
 _MAY_HAVE_MARKUP = re.compile(r"[][{}<]")
+_CONTROL = re.compile(r"[\x00-\x08\x0e-\x1b\x7f-\x84\x86-\x9f\u2063]")
+"""Python-Markdown deletes U+0002 and U+0003, and plugin_markdown.py U+2063. That would join `<` and `script>`."""
 _DIRECTIVE = re.compile(r"\{\{.*?\}\}|\{[{%#!*]|[%#]\}|8<")
 """What mkdocs-macros and the extensions for includes read before Markdown does, and so also inside code."""
-_TOKEN = re.compile(
+TOKEN = re.compile(
     r"(?=[][\\`{!<])(?:"  # This spares trying each alternative at each letter.
     r"(?P<escape>\\[\\`*_{}\[\]()>#+.!|-])"
     rf"|{CODE_SPAN}"
@@ -30,19 +32,18 @@ _TOKEN = re.compile(
     r"|(?P<attributes>(?<=[)\]}*_`>:=^~+$])\{[^{}]*\})"  # `{ .button }`, directly after an inline element.
     r"|(?P<stray>[`{\\]|<(?=[A-Za-z/!?])))"
 )
-_WORDS = r"""(?:"[^"<>`\[\]{}\\]*"|'[^'"<>`\[\]{}\\]*')"""
+WORDS = r"""(?:"[^"<>`\[\]{}\\]*"|'[^'"<>`\[\]{}\\]*')"""
 """Quoted text without a sign that Markdown would read."""
-_WEB_URL = r"""https?://(?:[^\s()<>"'`\\]|\([^\s()<>"'`\\]*\))+"""
-_WEB_TARGET = re.compile(rf"\]\({_WEB_URL}\)|\]\(<{_WEB_URL}>\)|<{_WEB_URL}>")
-_WEB_HREF = re.compile(rf"""(?<=\shref=)(["']){_WEB_URL}\1""")
-_LINK_TITLE = re.compile(rf" +{_WORDS}(?=\)\Z)")
-_WORDED_ATTRIBUTE = re.compile(rf"(?<=[\s{{])(title|alt)={_WORDS}")
+WEB_URL = r"""https?://(?:[^\s()<>"'`\\]|\([^\s()<>"'`\\]*\))+"""
+_WEB_TARGET = re.compile(rf"\]\({WEB_URL}\)|\]\(<{WEB_URL}>\)|<{WEB_URL}>")
+_WEB_HREF = re.compile(rf"""(?<=\shref=)(["']){WEB_URL}\1""")
+_LINK_TITLE = re.compile(rf" +{WORDS}(?=\)\Z)")
+_WORDED_ATTRIBUTE = re.compile(rf"(?<=[\s{{])(title|alt)={WORDS}")
 _ANCHOR = re.compile(r"\A\[\^|\A\{.*(?<=[{:\s])#|\A[<{].*\b(?:id|name)=")
 """Markup that other links lead to: `[^fees]`, `{ #fees }` or `<a id="fees">`. A strict build fails without it."""
 _ELEMENT = re.compile(r"<(?P<end>/?)(?P<name>[A-Za-z][\w-]*)(?:\s[^<>]*)?(?<!/)>")
 _FREE_TAG = re.compile(r"</?(?:em|strong|code)>|<br ?/?>")
 _VOID_ELEMENTS = frozenset({"br", "hr", "img", "input", "wbr"})
-_ESCAPES = {"`": r"\`", "{": r"\{", "<": "&lt;"}
 
 
 class _Markup(NamedTuple):
@@ -53,8 +54,9 @@ class _Markup(NamedTuple):
 
 
 def join_lines(translation: str) -> str:
-    """Return a msgstr on one line, since a line break could start another block."""
-    return " ".join(filter(None, map(str.strip, translation.splitlines())))
+    """Return a msgstr on one line, since a line break could start another block, and without control characters."""
+    lines = _CONTROL.sub("", translation).splitlines()
+    return " ".join(filter(None, map(str.strip, lines)))
 
 
 def find_markup_difference(translation: str, msgid: str) -> str:
@@ -66,7 +68,11 @@ def find_markup_difference(translation: str, msgid: str) -> str:
     markup, source = _read_markup(text), _read_markup(msgid)
 
     added = sorted(directives - source_directives)
-    added += [written for token, written in markup.tokens.items() if token not in source.tokens]
+    for token, written in markup.tokens.items():
+        # `[Preise][price list]` translates `[price list]`, whose definition is in an included file.
+        is_named = token.startswith("][") and token[1:].lower() in msgid.lower()
+        if token not in source.tokens and not is_named:
+            added.append(written)
     if added:
         return f"has “{added[0]}”, which the source text lacks"
     missing = sorted(source_directives - directives)
@@ -81,17 +87,17 @@ def find_markup_difference(translation: str, msgid: str) -> str:
 
 
 def _collect_directives(text: str) -> set[str]:
-    """Return the directives of a text. A code span with a statement, as in `v1{% if a %}.1{% endif %}`, is one too."""
+    """Return the directives of a text. A code span with one is one too, since only there is its value inert."""
     directives = set(_DIRECTIVE.findall(text))
     if directives:
-        directives.update(span[0] for span in re.finditer(CODE_SPAN, text) if re.search(r"\{%|\{#\s", span[0]))
+        directives.update(span[0] for span in re.finditer(CODE_SPAN, text) if re.search(r"\{[{%]|\{#\s", span[0]))
     return directives
 
 
 def _read_markup(text: str) -> _Markup:
     markup = _Markup({}, Counter())
     openings: list[re.Match[str]] = []
-    for match in _TOKEN.finditer(text):
+    for match in TOKEN.finditer(text):
         written = match[0]
         match match.lastgroup:
             case "opening":
@@ -100,7 +106,7 @@ def _read_markup(text: str) -> _Markup:
                 opening = openings.pop() if openings else None
                 if token := _describe_link(opening, match):
                     markup.tokens[token] = text[opening.start() : match.end()] if opening else written
-            case "tag" | "attributes" | "footnote":
+            case "tag" | "attributes" | "footnote" | "macro":
                 if not _FREE_TAG.fullmatch(written):
                     markup.tokens[_drop_free_parts(written)] = written
                 element = _ELEMENT.fullmatch(written)
@@ -125,30 +131,3 @@ def _drop_free_parts(token: str) -> str:
     if _WEB_TARGET.fullmatch(token):
         return "web link"  # It may open a translation of its target. `link-different` reports any other change.
     return _WORDED_ATTRIBUTE.sub(r"\1=", _WEB_HREF.sub("web", token))
-
-
-def escape_stray_marks(text: str, msgid: str) -> str:
-    """Escape each backtick, brace and `<` that could become markup with the text around the block.
-
-    Two lone backticks in two cells of a row would join those cells.
-    """
-    source_prose = re.sub(CODE_SPAN, "", msgid)
-
-    def escape(match: re.Match[str]) -> str:
-        sign = match["stray"]
-        if sign == "\\" and match.end() == len(text):
-            return "&#92;"  # It would escape the `]` or `|` that follows the block.
-        if sign == "{" and _is_brace_of_source(text, match.start(), source_prose):
-            return sign
-        return _ESCAPES.get(sign, match[0])
-
-    return _TOKEN.sub(escape, text)
-
-
-def _is_brace_of_source(text: str, position: int, source_prose: str) -> bool:
-    r"""Return whether a `{` is one of the source text, as in the formula `$\sqrt{2}$`, which an escape would break."""
-    # At the start of a line or after a space, it could be the attribute list of the whole block.
-    if position == 0 or text[position - 1].isspace():
-        return False
-    content, brace, _ = text[position - 1 :].partition("}")
-    return content + brace in source_prose

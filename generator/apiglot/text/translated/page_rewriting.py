@@ -8,10 +8,14 @@ from collections.abc import Iterable, Mapping
 
 from apiglot.text.page_blocks import BlockKind, PageBlock
 from apiglot.text.page_msgids import CODE_SPAN
-from apiglot.text.translated.page_markup import escape_stray_marks, find_markup_difference, join_lines
+from apiglot.text.translated.emphasis import spell_touching_emphasis
+from apiglot.text.translated.page_marks import LIST_MARKER
+from apiglot.text.translated.page_markup import find_markup_difference, join_lines
+from apiglot.text.translated.page_signs import escape_signs
 
 _BLOCK_START = re.compile(
-    r"\A(?P<before>\d+(?=[.)](?: |\Z))"  # `1. Januar`
+    r"\A(?P<macros>(?:\{\{.*?\}\}\s*)*)"  # They can be empty.
+    r"(?P<before>(?:\d+|[A-Za-z]|[ivxlcdm]+|[IVXLCDM]+)(?=[.)](?: |\Z))"  # `1. Januar`, or `z. B.` with fancylists
     r"|\*?\[[^\]]*\] ?(?=:)"  # `[Hinweis]: gratis`, which would define a link or an abbreviation.
     r"|\*?(?=\[[^\]]*\Z)"  # The start of such a definition, which the line after a hard break could end.
     r"|(?=[-=*_+:| ]+\Z)"  # A rule, or the line below a heading or a table's header.
@@ -27,6 +31,8 @@ _FINAL_HASH = re.compile(r"(?<!\\)#\Z")
 """The end of `Client für C#`, which would be the closing mark of a heading."""
 _LOOSE_UNDERSCORE = re.compile(r"(?<![^\W_])_")
 """Finds one in `the-__init__-method`, where Markdown would see emphasis before it reads the attribute list."""
+_AFTER_HTML = re.compile(r"<!--.*--> *")
+"""A comment that starts a line, and so is no part of the paragraph after it."""
 _HAS_ID = re.compile(r"[{: ](?:#|id=)")
 """The id in `{ #fees }` or `{: id=fees }`."""
 
@@ -38,7 +44,8 @@ def prepare_translation(translation: str, msgid: str, kind: BlockKind) -> str:
 
 def escape_translation(translation: str, msgid: str, kind: BlockKind) -> str:
     """Return a translation as one line of Markdown that stays inside its block."""
-    text = escape_stray_marks(join_lines(translation), msgid)
+    text = spell_touching_emphasis(join_lines(translation), msgid)
+    text = escape_signs(text, msgid, takes_attributes=kind in {"heading", "cell", "term"})
     match kind:
         case "title" | "tab":
             return text  # No block can start inside its quotes.
@@ -49,8 +56,18 @@ def escape_translation(translation: str, msgid: str, kind: BlockKind) -> str:
             text = _BAR.sub(_escape_sign, text)
         case "heading":
             text = _FINAL_HASH.sub("&#35;", text)
+    if LIST_MARKER.match(msgid) and LIST_MARKER.match(text):
+        return text  # The site decides whether `a. Plug it in` is a list, for both texts alike.
     # A backslash does not escape all of these signs.
-    return _BLOCK_START.sub(lambda match: f"{match['before']}&#{ord(match['sign'])};", text)
+    return _BLOCK_START.sub(lambda match: f"{match['macros']}{match['before']}&#{ord(match['sign'])};", text)
+
+
+def break_list_lines(text: str, written: str) -> str:
+    """Start a line at each `b. ` of a translation, if the source text is written as such a list."""
+    if LIST_MARKER.match(written):
+        for marker in LIST_MARKER.findall(written)[1:]:
+            text = text.replace(f" {marker.split()[-1]} ", marker, 1)
+    return text
 
 
 def _escape_sign(match: re.Match[str]) -> str:
@@ -66,7 +83,10 @@ def rewrite_page(markdown: str, texts: Iterable[tuple[PageBlock, str]], anchors:
     parts = []
     position = 0
     for block, text in texts:
-        before, after = block.comments
+        # A block in the source language has its comments in their places.
+        before, after = ("", "") if "<!--" in re.sub(CODE_SPAN, "", text) else block.comments
+        if "&" in text and _AFTER_HTML.fullmatch(markdown, markdown.rfind("\n", 0, block.start) + 1, block.start):
+            before = "\n"  # Python-Markdown loses each entity on the rest of that line.
         parts += [markdown[position : block.start], before, block.template.format(text), after]
         if block.kind == "heading":
             parts.append(_format_attributes(block.attributes, anchors.get(block.start, "")))
