@@ -82,7 +82,7 @@ def test_catalogs_and_translated_guides_are_not_rewritten(frozen, built):
         stored = read_tree(frozen / folder)
         for name in stored:
             if name.endswith((".pot", "archive.po")):
-                files[name] = files[name].replace(b"Catalog-Format: 11", b"Catalog-Format: 9")
+                files[name] = files[name].replace(b"Catalog-Format: 12", b"Catalog-Format: 9")
         assert files == stored
 
 

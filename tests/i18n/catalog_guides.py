@@ -3,6 +3,7 @@
 import lxml.html
 import polib
 from apiglot import Project
+from apiglot.i18n.po.entries import split_page_context
 
 from tests.i18n.projects import configure, po_file, run
 from tests.site.projects import write_files
@@ -47,15 +48,19 @@ def translate(project, translations, locale="uk", *, fuzzy=False, comment=""):
     catalog.save()
 
 
+def list_entries(project, name):
+    entries = [entry for entry in open_catalog(project) if entry.msgctxt]
+    return [entry for entry in entries if split_page_context(entry.msgctxt)[0] == f"page: guides/{name}"]
+
+
 def find_entry(project, name, msgid):
-    return open_catalog(project).find(msgid, msgctxt=f"page: guides/{name}")
+    return next((entry for entry in list_entries(project, name) if entry.msgid == msgid), None)
 
 
 def list_shown(project, name):
     """Return the Ukrainian texts that the next build shows on a guide, by msgid."""
     translations = Project.load(project).languages.translations("uk")
-    entries = [entry for entry in open_catalog(project) if entry.msgctxt == f"page: guides/{name}"]
-    texts = [translations.lookup(entry.msgid, entry.msgctxt) for entry in entries]
+    texts = [translations.lookup(entry.msgid, entry.msgctxt) for entry in list_entries(project, name)]
     return {text.source: text.text for text in texts if text.state != "fallback"}
 
 

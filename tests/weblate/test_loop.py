@@ -276,7 +276,7 @@ def test_the_guides_keep_every_entry(weblate, project):
     units = list_units()
     assert len(units) == 9
     for unit in units:
-        if unit["context"] == "page: guides/fees.md":
+        if unit["context"].startswith("page: guides/fees.md"):
             weblate("PATCH", f"units/{unit['id']}/", target=[UKRAINIAN[unit["source"][0]]], state=20)
     synchronize(weblate, project)
     assert {msgid: entry.msgstr for msgid, entry in read_blocks(project).items() if entry.translated} == UKRAINIAN

@@ -149,7 +149,7 @@ def _create_progress_log(run: Run) -> Callable[[str, int, int], None]:
 
 def _print_results(run: Run, project: Project, finished: list[tuple[TranslationReport, int]], form: str) -> None:
     from apiglot.commands.translating.draft_summary import format_draft_summary
-    from apiglot.commands.translating.draft_tasks import count_deleted_drafts
+    from apiglot.commands.translating.draft_tasks import count_conditional_texts, count_deleted_drafts
 
     reports = [report for report, _ in finished]
     if reports and form == "markdown":
@@ -163,6 +163,9 @@ def _print_results(run: Run, project: Project, finished: list[tuple[TranslationR
         run.info(f"{report.locale}: {_summarize(report, total)}")
         if deleted := count_deleted_drafts(project, report.locale):
             run.info(f"{report.locale}: left out {format_count(deleted, 'deleted draft')}; --redo asks for new ones")
+        if withheld := count_conditional_texts(project, report.locale):
+            texts = format_count(withheld, "text")
+            run.info(f"{report.locale}: left out {texts} inside {{% if %}}, which may be private; translate by hand")
     if any(report.usage.requests for report in reports):
         run.info(_describe_usage(reports))
 

@@ -16,12 +16,14 @@ from xml.etree.ElementTree import Element
 
 from markdown import Markdown
 from markdown.util import HTML_PLACEHOLDER_RE
+from msgspec.structs import replace
 
 from apiglot.record import Record
 from apiglot.text.page_msgids import create_msgid, has_prose, list_comments
 
-BlockKind = Literal["paragraph", "heading", "list item", "cell", "term", "title", "tab", "link", "image"]
-"""A title is that of an admonition. A link or an image is alone in its block, and only its text is translated."""
+BlockKind = Literal["paragraph", "heading", "list item", "cell", "term", "title", "tab", "link", "image", "tooltip"]
+"""A title is that of an admonition. A link or an image is alone in its block, and only its text and its tooltip are
+translated."""
 
 _HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
 _KINDS: dict[str, BlockKind] = {"li": "list item", "dt": "term", "td": "cell", "th": "cell"}
@@ -33,7 +35,8 @@ _NOT_PROSE = re.compile(
     r"|^[ \t>]*-+8<-+[ \t]*$(?s:.*?)^[ \t>]*-+8<-+[ \t]*$"  # A block of snippets' names.
     r"|^[ \t>]*;*-+8<-+ .*"  # `--8<-- "fees.md"`
     r"|^[ \t]*\{(?P<sign>[%*!])(?s:(?:(?!(?P=sign)\}).)*)(?P=sign)\}[ \t]*$"  # `{% if beta %}`, `{! a.md !}`
-    r"|\{#\s(?s:(?:(?!#\}).)*\n(?:(?!#\}).)*)#\}|^[ \t]*\{#\s(?:(?!#\}).)*#\}[ \t]*$"  # A comment of mkdocs-macros.
+    # A comment of mkdocs-macros. Without a space, `{#fees}` is an id, and `` `{#` `` is a sample.
+    r"|\{#(?:\s|(?![^{}\n]*\}|`))(?s:(?:(?!#\}).)*\n(?:(?!#\}).)*)#\}|^[ \t]*\{#(?:(?!#\}).)*#\}[ \t]*$"
     r"|^[ \t]*:::[ \t].*(?:\n[ \t]+\S.*)*"  # A plugin's directive, with its options.
     r"|^[ \t]*(?:\$\$|\\\[)[ \t]*$(?s:.*?)^[ \t]*(?:\$\$|\\\])[ \t]*$"  # A formula.
     r"|^[ \t>]*\$\$.+\$\$[ \t]*$"  # `$$ a + b $$`
@@ -99,6 +102,18 @@ _ROW = re.compile(r"\|.*\|", re.DOTALL)
 _NOT_SHOWN = re.compile(
     r"<!--.*?-->|<(script|style|pre|code|svg)\b.*?</\1>|<[^<>]*>|\{%.*?%\}", re.DOTALL | re.IGNORECASE
 )
+_TOOLTIP = re.compile(r"""\]\([^\s()]+ +(["'])(?P<text>[^()\n]*)\1 *\)""")
+"""The end of `![A lamp](lamp.png "The wiring")`."""
+
+
+class Cell(NamedTuple):
+    """Where a block is in a table. Both labels are Markdown, as the page has it."""
+
+    column: str = ""
+    """The heading of its column. Empty for that heading itself."""
+    row: str = ""
+    """The first cell of its row. Empty for that cell itself."""
+    is_heading: bool = False
 
 
 class PageBlock(Record, frozen=True, kw_only=True):
@@ -115,6 +130,7 @@ class PageBlock(Record, frozen=True, kw_only=True):
     """A heading's attribute list, which is before `end`."""
     comments: tuple[str, str] = ("", "")
     """The HTML comments to write before and after a translation. The msgid has none."""
+    cell: Cell | None = None
 
     @property
     def is_implicit(self) -> bool:
@@ -185,6 +201,7 @@ class _BlockFinder:
         """The end of the last block that was found."""
         self.headings: list[Heading] = []
         self.unlisted: list[int] = []
+        self._cells: dict[Element, Cell] = {}
 
     def find_blocks(self) -> Iterator[PageBlock]:
         text = _SLASHES.sub(_blank_match, self._page)
@@ -208,7 +225,12 @@ class _BlockFinder:
         is_title = element.tag in {"summary", "label"} or element.get("class") == "admonition-title"
         if is_title:
             return  # It does not stand alone on its line, so `_TITLE` finds it.
-        yield from self._read(element.text or "", element.tag)
+        if element.tag == "table":
+            self._cells.update(_iter_cells(element))
+        blocks = self._read(element.text or "", element.tag)
+        if cell := self._cells.get(element):
+            blocks = (replace(block, cell=cell) for block in blocks)
+        yield from blocks
         for child in element:
             yield from self._walk(child)
             yield from self._read(child.tail or "", element.tag)
@@ -224,6 +246,8 @@ class _BlockFinder:
                 block = self._create_block(text.strip(), tag, start, self._position)
             if block:
                 yield block
+                if tooltip := self._create_tooltip(block):
+                    yield tooltip
             else:
                 self._note_unlisted(_PARTS.fullmatch(text.strip())["text"], start)  # type: ignore[index]
             if html_number:
@@ -279,6 +303,10 @@ class _BlockFinder:
             return self._place(alone["text"], "image" if alone["image"] else "link", placed_alone.span("text"))
         return self._place(parts["text"], _KINDS.get(tag, "paragraph"), placed.span("text"))
 
+    def _create_tooltip(self, block: PageBlock) -> PageBlock | None:
+        match = _TOOLTIP.match(self._page, block.end) if block.kind in {"image", "link"} else None
+        return self._place(match["text"], "tooltip", match.span("text")) if match else None
+
     def _place(self, text: str, kind: BlockKind, span: tuple[int, int], attributes: str = "") -> PageBlock | None:
         start, end = span
         if self._page[start:end] != self._markdown[start:end]:
@@ -304,6 +332,16 @@ class _BlockFinder:
         else:
             return None
         return PageBlock(msgid=implied.capitalize(), kind=kind, start=match.end(), end=match.end(), template=template)
+
+
+def _iter_cells(table: Element) -> Iterator[tuple[Element, Cell]]:
+    headings = [element.text or "" for element in table.iterfind("thead/tr/th")]
+    for element in table.iterfind("thead/tr/th"):
+        yield element, Cell(is_heading=True)
+    for row in table.iterfind("tbody/tr"):
+        for element, heading in zip(row, headings, strict=False):
+            first_cell = "" if element is row[0] else row[0].text or ""
+            yield element, Cell(heading, first_cell)
 
 
 def _match_words(page: str, start: int, words: list[str], gap: re.Pattern[str]) -> int:

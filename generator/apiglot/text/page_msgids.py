@@ -6,6 +6,7 @@ definition. It has no HTML comments, which are a writer's notes and must not be 
 
 import re
 from collections.abc import Mapping
+from functools import lru_cache
 
 LinkDefinitions = Mapping[str, tuple[str, str | None]]
 """The URL and title of each `[fees]: fees.md` of a page, by its name in lower case."""
@@ -15,8 +16,8 @@ CODE_SPAN = r"(?P<code>(?<![`\\])(?P<ticks>`+)(?!`).+?(?<!`)(?P=ticks)(?!`))"
 _LINE_BREAK = re.compile(r"[ \t]*\n[ \t]*")
 _COMMENT = re.compile(rf"{CODE_SPAN}|<!--.*?-->")
 _SPACES = re.compile(rf"{CODE_SPAN}|[ \t]{{2,}}|\t")
-_STATEMENT = re.compile(rf"{CODE_SPAN}|\{{%|\{{#\s")
-"""The start of `{% if beta %}` or `{# a note #}`."""
+_STATEMENT = re.compile(rf"{CODE_SPAN}|\{{%|\{{#(?:\s|[^{{}}]*#\}})")
+"""The start of `{% if beta %}`, `{# a note #}` or `{#TODO#}`."""
 _CONTINUES_STATEMENT = re.compile(r"(?:(?!\{%).)*\{%[-+]?\s*(?:end|else|elif)")
 """Matches a text whose first statement is like `{% endif %}`."""
 _REFERENCE = re.compile(
@@ -31,6 +32,41 @@ _NOT_WORDS = re.compile(
     r"|:[a-z][\w+-]*:|\+\+\S+\+\+|&#?\w+;|\w+://\S+"  # `:material-check:`, `++ctrl+c++`, an entity or a URL.
 )
 _SCRIPT = re.compile(rf"{CODE_SPAN}|<(?P<script>script|style)\b", re.IGNORECASE)
+_TARGET = re.compile(r"\]\([^()]*\)|\]\[[^\[\]]*\]|\[\^[^\[\]]*\]")
+"""`](fees.md)`, `][fees]` or `[^fees]`"""
+_TAG = re.compile(r"<!--.*?-->|</?[a-zA-Z][^<>]*>|:[a-z][\w+-]*:(?![^\sA-Z])")
+"""A comment, a tag or an icon. It separates words, as in `Yes<br>No`."""
+_MARKS = re.compile(r"\{[:#. ][^{}]*\}(?!\})|[\[\]*`\\“”]")
+"""What a label leaves out: attribute lists, the marks of inline Markdown, and its own quotes."""
+_MAX_LABEL = 80
+_NAME = re.compile(
+    r"(?=[!-~]+\Z)(?:"  # One word in ASCII, such as
+    r"true|false|null"
+    r"|[-/.$@]+[a-zA-Z].*"  # `--verbose` or `/tmp`
+    r"|.*[^\W_][_=][^\W_].*"  # `calls_total`
+    r"|.*[a-z]{2}(?:[A-Z]|[.:][a-zA-Z]{2}).*"  # `stringList` or `tls.crt`, but not `e.g.`
+    r"|(?!.*-(?:to|of|by|in|on|as|and|the|for)-)[a-z]+(?:-[a-z\d]+){2,}"  # `max-lamp-count`, but not `up-to-date`
+    r"|[a-z]+\d.*"  # `ipv4`, but not `2nd`
+    r")"
+)
+
+
+@lru_cache(maxsize=1024)
+def create_label(text: str) -> str:
+    """Return a heading or a cell as the name of a place: `Fees` for `[**Fees**](fees.md)`."""
+    line = _LINE_BREAK.sub(" ", text)
+    if "{" in line and _has_conditional_text(line):
+        return ""  # It may be private.
+    words = _MARKS.sub("", _TAG.sub(" ", _TARGET.sub("", line))).split()
+    return " ".join(words)[:_MAX_LABEL].rstrip()
+
+
+def is_name(msgid: str) -> bool:
+    """Return whether a block is spelled as only a name or a value can be, such as `calls_total` or `false`."""
+    if " " in msgid or "`" in msgid:
+        return False  # Beside a code span, a word is its label.
+    # The target in `[Fees](fees.md)` is not what readers see.
+    return bool(_NAME.fullmatch(create_label(msgid)))
 
 
 def create_msgid(text: str, definitions: LinkDefinitions) -> str:

@@ -214,12 +214,19 @@ def test_the_work_of_reviewers_survives_another_harvest(project):
 
 
 def test_a_text_with_two_translations_is_not_approved(project):
-    write_pair(project, "# Fees\n\nFree\n\n## Refunds\n\nFree\n", "# Тарифи\n\nБезплатно\n\n## Повернення\n\nВільно\n")
+    write_pair(project, "# Fees\n\nFree\n\nRefunds\n\nFree\n", "# Тарифи\n\nБезплатно\n\nПовернення\n\nВільно\n")
 
     report = harvest(project, "--accept")[FILE]
 
     assert list_states(project) == {"Fees": "translated", "Free": "doubtful", "Refunds": "translated"}
     assert "1 block not taken (line 11)" in report["verdict"]
+
+
+def test_a_name_is_taken_only_if_the_file_translates_it(project):
+    write_pair(project, "# Fees\n\n- WebSocket\n- fee_total\n", "# Тарифи\n\n- Вебсокет\n- fee_total\n")
+
+    assert harvest(project, "--accept")[FILE]["whole"]
+    assert list_states(project) == {"Fees": "translated", "WebSocket": "translated"}
 
 
 def test_the_title_of_one_note_is_not_published_on_other_pages(project):

@@ -6,6 +6,8 @@ Nothing here uses Apiglot's own rules for what is prose, so a block that it miss
 import random
 import re
 
+from apiglot.text.page_msgids import is_name
+
 from tests.i18n.catalog_guides import open_catalog
 
 EXTENSIONS = """\
@@ -69,7 +71,8 @@ def list_structure(article) -> list[object]:
 
 def list_latin_prose(article) -> list[str]:
     texts = [*article.xpath(f".//text()[not(ancestor::*[{_NOT_PROSE}])]"), *article.xpath(".//img[not(@class)]/@alt")]
-    return [text.strip() for text in texts if re.search("[A-Za-z]", re.sub(r"\w+://\S+", "", text))]
+    latin = [text.strip() for text in texts if re.search("[A-Za-z]", re.sub(r"\w+://\S+", "", text))]
+    return [text for text in latin if not is_name(text)]
 
 
 _WORDS = ("parcel", "courier", "label", "locker", "fee", "route", "weight", "is", "the", "needs", "each", "no")

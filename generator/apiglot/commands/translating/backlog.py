@@ -100,6 +100,8 @@ def _classify(message: Message, translations: Translations) -> str:
     is_pending = entry is not None and entry.fuzzy and has_own_text(entry)
     if translations.origin(message.key) and not is_pending:
         return ""
+    if message.is_optional and not is_pending:
+        return ""
     if entry is None or entry.state in {"untranslated", "incomplete"}:
         return "untranslated"
     return "outdated" if entry.state == "outdated" else "drafts"

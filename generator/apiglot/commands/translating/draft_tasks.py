@@ -10,7 +10,7 @@ from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.extraction.urls import URL
 from apiglot.i18n.machine.batches import Task
 from apiglot.i18n.merging.provenance import is_unedited_machine_draft, needs_draft
-from apiglot.i18n.po.entries import MessageKey, PoEntry
+from apiglot.i18n.po.entries import IN_CONDITION, MAY_BE_NAME, MessageKey, PoEntry
 from apiglot.i18n.review.coverage import kind_messages
 from apiglot.model.suggestions import find_similar_name
 from apiglot.workspace.state import ProjectState
@@ -56,14 +56,18 @@ def select_tasks(
             continue
         inherited = languages.inherited(catalog.locale)
         for entry in catalog.entries:
-            if entry.msgctxt == URL:
-                # A language model could only guess an address.
+            if _is_only_for_people(entry):
                 continue
             if keys_of_kinds is not None and entry.key not in keys_of_kinds:
                 continue
             if _should_send(entry, redo=(catalog.locale, entry.key) in to_redo, is_inherited=entry.key in inherited):
                 tasks[catalog.locale].append(Task(catalog, entry))
     return tasks
+
+
+def _is_only_for_people(entry: PoEntry) -> bool:
+    """A model could only guess an address, or whether a word is a value. Only a build knows what a condition hides."""
+    return entry.msgctxt == URL or MAY_BE_NAME in entry.comment or IN_CONDITION in entry.comment
 
 
 def _should_send(entry: PoEntry, *, redo: bool, is_inherited: bool) -> bool:
@@ -78,6 +82,13 @@ def count_deleted_drafts(project: ProjectState, locale: str) -> int:
     """Return the number of entries that get no draft because someone deleted theirs."""
     catalogs = project.languages.catalogs.of(locale)
     return sum(entry.is_deleted_draft for catalog in catalogs for entry in catalog.by_key.values())
+
+
+def count_conditional_texts(project: ProjectState, locale: str) -> int:
+    """Return the number of untranslated texts that get no draft because they are inside a condition."""
+    translations = project.languages.translations(locale)
+    texts = (text for text in project.languages.page_texts if IN_CONDITION in text.comment and text.concerns(locale))
+    return sum(not text.is_optional and not translations.origin(text.key) for text in texts)
 
 
 def _keys_of_kinds(project: ProjectState, kinds: Sequence[str]) -> Iterator[MessageKey]:

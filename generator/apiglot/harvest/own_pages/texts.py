@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from apiglot.i18n.extraction.page_lines import Position, find_first_line, locate_page_texts
-from apiglot.i18n.extraction.page_texts import list_meta_texts, list_page_keys
+from apiglot.i18n.extraction.page_texts import NAV_SECTIONS, list_meta_texts, list_page_keys
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.record import Record
 from apiglot.text.page_blocks import BlockKind, PageBlock, find_page_blocks
@@ -101,10 +101,13 @@ def split_texts(src_uri: str, content: bytes, markdown: str, meta: Mapping[str, 
     for block, (key, position) in zip(blocks, placed, strict=True):
         texts.append(FileText(key, block.kind, position, anchor="".join(_ID.findall(block.attributes))))
 
+    other_meta = {str(name): value for name, value in meta.items() if name not in meta_texts}
+    if isinstance(sections := other_meta.get(NAV_SECTIONS), dict):
+        other_meta[NAV_SECTIONS] = list(sections.values())  # Its keys are among the texts.
     return SplitFile(
         meta_texts=meta_texts,
         blocks=tuple(texts),
-        other_meta={str(name): value for name, value in meta.items() if name not in meta_texts},
+        other_meta=other_meta,
         rest=tuple(_iter_rest(markdown, blocks, find_first_line(content, markdown))),
     )
 

@@ -6,6 +6,7 @@ Reading continues after an error, so that one run reports every unreadable file.
 from collections.abc import Iterable
 from fnmatch import fnmatch
 from pathlib import Path as FilePath
+from urllib.parse import quote
 
 from apiglot.config import ENGLISH
 from apiglot.errors import CatalogError
@@ -14,9 +15,10 @@ from apiglot.i18n.catalogs.model_written import MODEL_WRITTEN_FILE, read_model_w
 from apiglot.i18n.catalogs.own_catalogs import CatalogFile, FindKeys, find_copies, select_own_files
 from apiglot.i18n.catalogs.round_trips import interpret_catalogs, is_rebuilt_by_tool
 from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG, Message
+from apiglot.i18n.extraction.page_places import is_sentence
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.glossary.terms import Glossary, parse_glossary
-from apiglot.i18n.po.entries import Catalog, Header, PoEntry
+from apiglot.i18n.po.entries import Catalog, Header, PoEntry, is_page_text
 from apiglot.i18n.po.headers import make_header, merge_header
 from apiglot.i18n.po.stored_entries import interpret_notes
 from apiglot.model.storage.oversized import read_project_file
@@ -30,6 +32,15 @@ def message_flags(message: Message) -> tuple[str, ...]:
     """Return the flags that Apiglot writes for a message."""
     needs_flag = PLACEHOLDER_FLAG in message.flags and WEBLATE_FLAG not in message.flags
     return (*message.flags, WEBLATE_FLAG) if needs_flag else message.flags
+
+
+def _list_stored_references(message: Message) -> tuple[str, ...]:
+    """Return a message's paths. For a text of a page, return only the files; see extraction/page_places.py."""
+    if not is_page_text(message.key):
+        return message.references
+    files = tuple(quote(path.owner) for path in message.paths)
+    # A sentence has a line for each use, which shows when one of them was reworded. A cell's would cause conflicts.
+    return files if is_sentence(message.msgid) else tuple(dict.fromkeys(files))
 
 
 class Catalogs(Record, frozen=True, kw_only=True):
@@ -210,7 +221,7 @@ class Layout(Record, frozen=True, kw_only=True):
                 plurals=("",) if message.msgid_plural else (),
                 flags=message_flags(message),
                 comment=message.comment,
-                references=message.references,
+                references=_list_stored_references(message),
             )
             for message in messages
         )

@@ -32,6 +32,7 @@ from apiglot.i18n.extraction.urls import URL
 from apiglot.i18n.languages.grammar import MODIFIERS
 from apiglot.i18n.languages.source_language import reword_for_source
 from apiglot.i18n.po.entries import (
+    MAY_BE_NAME,
     MAYBE_OUTDATED,
     Catalog,
     Header,
@@ -140,7 +141,8 @@ def _check_status(entry: PoEntry) -> Iterator[Hit]:
     state = entry.state
     # A link needs no URL of its own in each language.
     keeps_url = entry.msgctxt == URL and state == "untranslated"
-    if state in _ADVICE_BY_STATE and not entry.is_published and not keeps_url:
+    keeps_name = MAY_BE_NAME in entry.comment and state == "untranslated"
+    if state in _ADVICE_BY_STATE and not entry.is_published and not keeps_url and not keeps_name:
         yield hit("message-untranslated", what=_ADVICE_BY_STATE[state])
     if entry.repeats_source:
         yield Hit("english-left", "warning", _COPY_ADVICE, 0, 0)

@@ -1,7 +1,7 @@
 """Find the lines of the texts of a hand-written page. Catalogs record none, or each edit would change later entries."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, NamedTuple
 
 if TYPE_CHECKING:
@@ -21,12 +21,14 @@ def find_first_line(content: bytes, markdown: str) -> int:
 
 
 def locate_page_texts(
-    content: bytes, markdown: str, meta_keys: Iterable[str], blocks: Iterable[PageBlock]
+    content: bytes, markdown: str, meta_texts: Mapping[str, str], blocks: Iterable[PageBlock]
 ) -> list[Position]:
     """Return where each text of a file starts: those of some keys of its front matter, and then its blocks."""
     positions = []
-    for key in meta_keys:
-        match = re.search(rf"^[\"']?{key}[\"']? *:".encode(), content, re.MULTILINE | re.IGNORECASE)
+    for name, msgid in meta_texts.items():
+        # The title of `nav_sections.1` is itself a key.
+        key = rf".*{re.escape(msgid)}" if "." in name else rf"[\"']?{name}"
+        match = re.search(rf"^{key}[\"']? *:".encode(), content, re.MULTILINE | re.IGNORECASE)
         offset = match.start() if match else 0
         positions.append(Position(content.count(b"\n", 0, offset) + 1, 1))
 

@@ -1,21 +1,37 @@
 """The messages for the hand-written pages that `translations.pages` names: one for each paragraph, heading or cell.
 
-A message belongs to its page, since "Free" is a price in one table and an empty locker in another. Its msgctxt is like
-`page: guides/fees.md`. Only the title that `!!! note` implies is shared by all pages, with the msgctxt `page: *`.
+A message belongs to its page, with a msgctxt like `page: guides/fees.md`. A short text also belongs to its place there;
+see page_places.py. Only the title that `!!! note` implies is shared by all pages, with the msgctxt `page: *`.
 """
 
+import re
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import quote
 
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.page_lines import locate_page_texts
+from apiglot.i18n.extraction.page_places import is_sentence
 from apiglot.i18n.extraction.texts import OWN_PAGES, TextPath
-from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey, format_page_context
-from apiglot.text.page_msgids import create_msgid
+from apiglot.i18n.po.entries import (
+    IN_CONDITION,
+    MAY_BE_NAME,
+    PAGE_TEXT,
+    MessageKey,
+    format_page_context,
+    split_page_context,
+)
+from apiglot.text.page_msgids import create_label, create_msgid, is_name
 
 if TYPE_CHECKING:
     from apiglot.text.page_blocks import PageBlock
+
+NAV_SECTIONS = "nav_sections"
+_CONDITION_TAG = re.compile(r"\{%[-+]?\s*(?P<end>end)?if\b")
+"""The start of `{% if beta %}` or `{%- endif %}`."""
+_CONTEXT = re.compile(r"<!--\s*context:(?P<text>.*?)-->")
+"""`<!-- context: of a map -->`, with which a writer gives one use of a short text its own entry."""
 
 
 class PageText(NamedTuple):
@@ -23,8 +39,10 @@ class PageText(NamedTuple):
 
     key: MessageKey
     place: str
-    """For the translator: `cell under “Prices”`. With a number, a new paragraph would change every later entry."""
+    """For the translator: `cell, column “Price”, row “Basic”`. It names no section: a renamed heading would change
+    every entry below it, and conflict with other edits."""
     line: int
+    is_conditional: bool
 
 
 class SplitPage(NamedTuple):
@@ -38,67 +56,121 @@ class SplitPage(NamedTuple):
 
 
 def list_meta_texts(meta: Mapping[str, Any]) -> dict[str, str]:
-    """Return the msgids of the front matter that readers see, by key."""
+    """Return the msgids of the front matter that readers see, by key. The first section is `nav_sections.1`."""
+    texts = {name: meta.get(name) for name in ("title", "description")}
+    if isinstance(sections := meta.get(NAV_SECTIONS), dict):
+        texts |= {f"{NAV_SECTIONS}.{number}": title for number, title in enumerate(sections, 1)}
     msgids = {}
-    for name in ("title", "description"):
-        text = meta.get(name)
+    for name, text in texts.items():
         if isinstance(text, str) and (msgid := create_msgid(text.strip(), {})):
             msgids[name] = msgid
     return msgids
 
 
-def list_page_keys(src_uri: str, meta: Mapping[str, Any], blocks: Sequence[PageBlock]) -> list[MessageKey]:
+def list_page_keys(src_uri: str, meta: Mapping[str, Any], blocks: Iterable[PageBlock]) -> list[MessageKey]:
     """Return the key of each text of a page: those of the front matter, and then those of its blocks."""
-    context = format_page_context(src_uri)
-    keys = [(context, msgid) for msgid in list_meta_texts(meta).values()]
+    keys = []
+    for name, msgid in list_meta_texts(meta).items():
+        # A title usually repeats the first heading, and then shares its entry.
+        place = "heading" if name == "title" else _describe_meta_text(name)
+        keys.append(_create_key(src_uri, place, msgid))
     for block in blocks:
-        keys.append((PAGE_TEXT if block.is_implicit else context, block.msgid))
+        place = _describe_block(block)
+        if context := _CONTEXT.search("".join(block.comments)):
+            place += f", context “{create_label(context['text'])}”"
+        keys.append((PAGE_TEXT, block.msgid) if block.is_implicit else _create_key(src_uri, place, block.msgid))
     return keys
+
+
+def _create_key(src_uri: str, place: str, msgid: str) -> MessageKey:
+    return format_page_context(src_uri, "" if is_sentence(msgid) else place), msgid
+
+
+def _describe_meta_text(name: str) -> str:
+    return "section of the navigation" if name.startswith(NAV_SECTIONS) else f"the page's {name}"
+
+
+def _describe_block(block: PageBlock) -> str:
+    if block.cell is None:
+        return block.kind
+    if block.cell.is_heading:
+        return "column heading"
+    return f"{block.kind}, column “{create_label(block.cell.column)}”"
+
+
+def _find_conditions(markdown: str) -> list[range]:
+    """Return the span from each `{% if %}` to its `{% endif %}`. mkdocs-macros reads these tags even in code."""
+    starts, spans = [], []
+    for tag in _CONDITION_TAG.finditer(markdown):
+        if not tag["end"]:
+            starts.append(tag.start())
+        elif starts:
+            spans.append(range(starts.pop(), tag.start()))
+    return spans
+
+
+def is_optional(key: MessageKey) -> bool:
+    """Return whether a text needs no translation, being spelled like a name. "OpenAPI-Regeln" is a German heading."""
+    context, msgid = key
+    return split_page_context(context)[1].startswith(("cell", "list item", "link")) and is_name(msgid)
 
 
 def list_page_texts(src_uri: str, content: bytes, markdown: str, meta: Mapping[str, Any]) -> list[PageText]:
     """Return the texts of a file in the order of `list_page_keys`, also the repeated ones."""
     from apiglot.text.page_blocks import find_page_blocks  # noqa: PLC0415 - it loads Python-Markdown
 
-    blocks = find_page_blocks(markdown)
-    places = [f"the page's {name}" for name in list_meta_texts(meta)]
-    section = ""
-    for block in blocks:
-        if block.kind == "heading":
-            places.append("heading")
-            section = f" under “{block.msgid}”"
-        else:
-            places.append(block.kind + section)
-    lines = [position.line for position in locate_page_texts(content, markdown, list_meta_texts(meta), blocks)]
-    return list(map(PageText, list_page_keys(src_uri, meta, blocks), places, lines, strict=True))
+    blocks, meta_texts = find_page_blocks(markdown), list_meta_texts(meta)
+    positions = locate_page_texts(content, markdown, meta_texts, blocks)
+    placed = zip(list_page_keys(src_uri, meta, blocks), positions, strict=True)
+    texts = []
+    for name in meta_texts:
+        key, position = next(placed)
+        texts.append(PageText(key, _describe_meta_text(name), position.line, is_conditional=False))
+    conditions = _find_conditions(markdown)
+    for block, (key, position) in zip(blocks, placed, strict=True):
+        row = create_label(block.cell.row) if block.cell else ""
+        place = _describe_block(block) + (f", row “{row}”" if row else "")
+        texts.append(PageText(key, place, position.line, any(block.start in span for span in conditions)))
+    return texts
 
 
 def create_page_messages(pages: Iterable[SplitPage]) -> list[Message]:
     """Return one message for each distinct key, with the paths and locales of all its uses."""
-    first_uses: dict[MessageKey, tuple[str, str, int]] = {}
-    paths: dict[MessageKey, list[TextPath]] = {}
-    locales: dict[MessageKey, tuple[str, ...]] = {}
+    uses: dict[MessageKey, list[tuple[SplitPage, PageText]]] = {}
     for page in pages:
-        file = quote(page.file)
-        for number, (key, place, line) in enumerate(page.texts, 1):
-            first_uses.setdefault(key, (file, f"{page.file}, {place}", line))
-            paths.setdefault(key, []).append(TextPath(owner=page.file, block=number))
-            if locales.setdefault(key, page.locales) != page.locales:
-                locales[key] = tuple(dict.fromkeys((*locales[key], *page.locales)))
+        for text in page.texts:
+            uses.setdefault(text.key, []).append((page, text))
 
     messages = []
-    for key, (file, comment, line) in first_uses.items():
+    numbers: Counter[str] = Counter()
+    # At its first use, a shared title would move when a writer adds a note above it.
+    for key in sorted(uses, key=lambda key: key if key[0] == PAGE_TEXT else ()):
         context, msgid = key
+        locales = dict.fromkeys(locale for page, _ in uses[key] for locale in page.locales)
+        files = [page.file for page, _ in uses[key]]
+        numbers.update(set(files))
+        first_page, first_text = uses[key][0]
         message = Message(
             msgid=msgid,
             msgctxt=context,
             domain=OWN_PAGES,
-            comment=comment,
-            paths=tuple(paths[key]),
-            file=file,
-            line=line,
-            locales=locales[key],
+            comment=_write_comment(key, uses[key]),
+            paths=tuple(TextPath(owner=file, block=numbers[file]) for file in files),
+            file=quote(first_page.file),
+            line=first_text.line,
+            locales=tuple(locales),
+            is_optional=is_optional(key),
             is_counted=False,
         )
         messages.append(message)
     return messages
+
+
+def _write_comment(key: MessageKey, uses: Sequence[tuple[SplitPage, PageText]]) -> str:
+    page, text = uses[0]
+    lines = [f"{page.file}, {text.place}"]
+    if is_optional(key):
+        lines.append(MAY_BE_NAME)
+    if all(text.is_conditional for _, text in uses):
+        lines.append(IN_CONDITION)
+    return "\n".join(lines)

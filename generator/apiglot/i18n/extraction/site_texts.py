@@ -11,8 +11,9 @@ from html import unescape
 from urllib.parse import quote
 
 from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.page_places import number_page_texts
 from apiglot.i18n.extraction.texts import UI, TextPath, parse_reference
-from apiglot.i18n.po.entries import NAV_TITLE, OVERRIDE, Catalog, MessageKey, is_page_text, is_site_text
+from apiglot.i18n.po.entries import MAY_BE_NAME, NAV_TITLE, OVERRIDE, Catalog, MessageKey, is_page_text, is_site_text
 
 _TAG = re.compile(r"<[A-Za-z/!][^<>]*>")
 """`<code>` and `</b>`, but not `a < b`."""
@@ -86,7 +87,8 @@ def iter_recorded_site_texts(
     """Yield the messages that the last update found in a domain, each for the locales whose PO file lists it."""
     ui_catalogs = [catalog for catalog in catalogs if catalog.domain == domain]
     ui_pot = next((pot for pot in pots if pot.domain == domain), Catalog(domain=domain))
-    for key, entry in ui_pot.by_key.items():
+    for entry in number_page_texts(ui_pot.by_key.values()):
+        key = entry.key
         if (is_site_text(key) or is_page_text(key)) and entry.references:
             paths = tuple(map(parse_reference, entry.references))
             yield Message(
@@ -99,5 +101,6 @@ def iter_recorded_site_texts(
                 file=quote(paths[0].owner) if paths[0].block else entry.references[0],
                 flags=entry.flags,
                 locales=tuple(catalog.locale for catalog in ui_catalogs if key in catalog.by_key),
+                is_optional=MAY_BE_NAME in entry.comment,
                 is_counted=False,
             )

@@ -7,7 +7,6 @@ A sentence has moved if it left one page and is new in another. A lone "Free" ma
 short text moves only with a renamed page, or with the sentence beside it. Otherwise it becomes a draft.
 """
 
-import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
@@ -16,11 +15,10 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.page_places import is_sentence
 from apiglot.i18n.extraction.texts import OWN_PAGES
-from apiglot.i18n.po.entries import PAGE_TEXT, Catalog, MessageKey, PoEntry, is_page_text
+from apiglot.i18n.po.entries import PAGE_TEXT, Catalog, MessageKey, PoEntry, is_page_text, split_page_context
 
-_SENTENCE = r"\S\s.*[.!?:]\W*\Z|(?:\S+\s){4}|[。！？]"  # noqa: RUF001 - Chinese and Japanese have no spaces
-"""Finds `Call us.`, or five words without a full stop, as in a list."""
 _RENAMED_SHARE = 2 / 3
 """A renamed page keeps more than this of its texts."""
 _MIN_RUN = 3
@@ -32,20 +30,25 @@ class Moves(NamedTuple):
 
     pages: Mapping[str, str]
     texts: Mapping[MessageKey, str]
+    """Like `pages`, this has msgctxts without the place of a short text."""
+    places: Mapping[MessageKey, Sequence[str]]
+    """The msgctxts of a short text, by its key of format 11, which has no place and served all its uses in a page."""
 
-    def follow(self, key: MessageKey) -> MessageKey:
-        """Return a message's new key. A renamed page also takes its reworded and archived texts along."""
+    def follow(self, key: MessageKey) -> list[MessageKey]:
+        """Return a message's new keys. A renamed page also takes its reworded and archived texts along."""
         context, msgid = key
-        return self.texts.get(key) or self.pages.get(context, context), msgid
+        page, _ = split_page_context(context)
+        moved = (self.texts.get((page, msgid)) or self.pages.get(page, page)) + context.removeprefix(page)
+        return [(placed, msgid) for placed in self.places.get((moved, msgid), [moved])]
 
     def apply(self, catalog: Catalog) -> Catalog:
         """Return a catalog whose entries have their new keys."""
-
-        def move(entry: PoEntry) -> PoEntry:
-            context, _ = self.follow(entry.key)
-            return entry if context == entry.msgctxt else replace(entry, msgctxt=context)
-
-        return catalog.mapped(move) if self.texts else catalog
+        if not self.texts and not self.places:
+            return catalog
+        entries = []
+        for entry in catalog.entries:
+            entries += [replace(entry, msgctxt=context) for context, _ in self.follow(entry.key)]
+        return replace(catalog, entries=tuple(entries))
 
 
 class _Place(NamedTuple):
@@ -69,6 +72,7 @@ def follow_moves(catalogs: Iterable[Catalog], messages: Iterable[Message]) -> tu
 
 def find_moves(before: Iterable[PoEntry | Message], now: Iterable[PoEntry | Message]) -> Moves:
     """Compare two lists of messages. Of several pages with the same text, the one that shares the most gets it."""
+    now = tuple(now)
     old_pages, new_pages = _index_pages(before), _index_pages(now)
     arrivals = defaultdict(list)
     for target, msgid in _iter_texts_only_in(new_pages, old_pages):
@@ -96,16 +100,26 @@ def find_moves(before: Iterable[PoEntry | Message], now: Iterable[PoEntry | Mess
             if (source, msgid) not in texts and target in arrivals[msgid]:
                 texts[source, msgid] = target
                 arrivals[msgid].remove(target)
-    return Moves(pages, texts)
+    return Moves(pages, texts, _index_places(now))
+
+
+def _index_places(messages: Iterable[PoEntry | Message]) -> dict[MessageKey, list[str]]:
+    places: dict[MessageKey, list[str]] = {}
+    for message in messages:
+        page, place = split_page_context(message.msgctxt)
+        if place and is_page_text(message.key):
+            places.setdefault((page, message.msgid), []).append(message.msgctxt)
+    return places
 
 
 def _index_pages(messages: Iterable[PoEntry | Message]) -> dict[str, _Page]:
     pages: dict[str, _Page] = {}
     for message in messages:
         if is_page_text(message.key) and message.msgctxt != PAGE_TEXT:
-            page = pages.setdefault(message.msgctxt, {})
+            page = pages.setdefault(split_page_context(message.msgctxt)[0], {})
             # extraction/page_texts.py writes the comment.
-            page.setdefault(message.msgid, _Place(len(page), message.comment.endswith(", heading")))
+            label = message.comment.partition("\n")[0]
+            page.setdefault(message.msgid, _Place(len(page), label.endswith(", heading")))
     return pages
 
 
@@ -118,7 +132,7 @@ def _iter_texts_only_in(pages: Mapping[str, _Page], others: Mapping[str, _Page])
 def _select_moved(msgids: Sequence[str], source: _Page, target: _Page) -> Iterator[str]:
     """Yield the sentences among the texts that left one page for another, and the short texts that went with them."""
     for run in _split_into_runs(msgids, source, target):
-        sentences = [msgid for msgid in run if re.search(_SENTENCE, msgid)]
+        sentences = [msgid for msgid in run if is_sentence(msgid)]
         is_passage = len(run) >= _MIN_RUN or target[run[0]].is_heading
         yield from run if sentences and is_passage else sentences
 

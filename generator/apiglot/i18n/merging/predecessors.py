@@ -7,15 +7,15 @@ unchanged ones, and the rest are paired by their shared words. For `[A, B]` and 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
-from operator import itemgetter
 from typing import NamedTuple
 
 from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.page_places import number_page_texts
 from apiglot.i18n.extraction.texts import parse_reference
 from apiglot.i18n.merging.block_pairs import collect_words, find_closest, pair_blocks
 from apiglot.i18n.merging.renames import PlacedText, pair_renamed
 from apiglot.i18n.merging.rewordings import pair_rewordings
-from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey, PoEntry, is_page_text
+from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey, PoEntry, is_page_text, split_page_context
 
 Blocks = Mapping[str, Mapping[int, MessageKey]]
 """The messages of each description, by its path and then by block number."""
@@ -57,7 +57,7 @@ def find_predecessors(old: Iterable[PoEntry], messages: Iterable[Message]) -> di
     similar first. One at a new path can also continue that of a renamed part. For the titles in `nav` and the strings
     of overrides, see rewordings.py.
     """
-    old, messages = tuple(old), tuple(messages)
+    old, messages = number_page_texts(old), tuple(messages)
     old_keys = {entry.key for entry in old}
     before, now = index_blocks(old), index_blocks(messages)
     places_in_any_version: dict[str, list[str]] = {}
@@ -93,18 +93,24 @@ def _pair_moved_blocks(
     old: Iterable[PoEntry], messages: Sequence[Message], paired: Collection[MessageKey]
 ) -> Iterator[tuple[MessageKey, MessageKey]]:
     """Pair the blocks of hand-written pages that were both edited and moved, within a page or to another."""
-    keys = dict.fromkeys(message.key for message in messages if is_page_text(message.key))
-    if all(key in paired for key in keys):
+    uses = {message.key: len(message.paths) for message in messages if is_page_text(message.key)}
+    if all(key in paired for key in uses):
         return
-    contexts = {context for context, _ in keys}
+    pages = set(map(_find_page, uses))
     entries = [entry for entry in old if is_page_text(entry.key) and entry.msgctxt != PAGE_TEXT]
     # A page that is gone may be withheld, so its wording passes on only if some of its texts have moved as they are.
     # moved_pages.py has given those their new msgctxt, but they still have their old references.
-    continued = {tuple(list_places([entry])) for entry in entries if entry.msgctxt in contexts}
-    removed = [entry.key for entry in entries if entry.key not in keys and tuple(list_places([entry])) in continued]
-    for context, added in groupby((key for key in keys if key not in paired), key=itemgetter(0)):
+    continued = {tuple(list_places([entry])) for entry in entries if _find_page(entry.key) in pages}
+    # A sentence that a page repeats stays a message when one of its uses is reworded.
+    entries = [entry for entry in entries if entry.key not in uses or len(entry.references) > uses[entry.key]]
+    removed = [entry.key for entry in entries if tuple(list_places([entry])) in continued]
+    for page, added in groupby((key for key in uses if key not in paired), key=_find_page):
         # Of equal texts, that of the same page wins.
-        yield from find_closest(added, sorted(removed, key=lambda key: key[0] != context))
+        yield from find_closest(added, sorted(removed, key=lambda key: _find_page(key) != page))
+
+
+def _find_page(key: MessageKey) -> str:
+    return split_page_context(key[0])[0]
 
 
 def _list_texts_only_in(blocks: Blocks, other: Blocks) -> list[PlacedText]:

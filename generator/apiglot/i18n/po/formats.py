@@ -29,6 +29,8 @@
     POT files and archives record this number. Other PO files keep 9, and are migrated if the POT files lack a msgid.
 11. An archive can have entries that start with `apiglot-accepted`, and link a translation to its accepted copy.
     A msgctxt that starts with `page` marks a block of a hand-written page. Other msgids are those of format 10.
+12. The msgctxt of a page's short text ends with its place.
+    The references of a page's texts have no numbers. merging/moved_pages.py carries the entries of format 11 over.
 
 Since 0.10.0, the paragraph of the built-in `fieldManager` names `application/apply-patch+yaml`. Its old msgid
 identifies the entry to correct in a file of any format; see migrations/media_type.py.
@@ -42,7 +44,7 @@ from collections.abc import Iterable, Sequence
 from apiglot.errors import CatalogError
 from apiglot.i18n.po.entries import Catalog, Header
 
-FORMAT = 11
+FORMAT = 12
 """The format of a project's catalogs, which its POT files record."""
 _PO_FORMAT = 9
 """Raise this only if a PO file can no longer be read without it. The number ends the header of each PO file, and PO

@@ -209,7 +209,7 @@ def measure_messages(messages: Iterable[Message], translations: Translations) ->
 
 def measure_own_pages(messages: Iterable[Message], translations: Translations, folder: str) -> PagesCoverage | None:
     """Return the coverage of the blocks of hand-written pages. `folder` has the originals, as `docs/en` does."""
-    blocks = [message for message in messages if message.concerns(translations.locale)]
+    blocks = [message for message in messages if message.concerns(translations.locale) and not message.is_optional]
     if not blocks:
         return None
     by_file: dict[str, list[Message]] = {}

@@ -5,10 +5,11 @@ A block is looked up by its present text, so a reworded one is in the source lan
 
 import re
 from collections import Counter
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, MutableMapping, Sequence
 from functools import cached_property
 from html import escape
 from pathlib import Path
+from typing import Any
 
 from markdown import Markdown
 from mkdocs.config.defaults import MkDocsConfig
@@ -20,7 +21,7 @@ from apiglot.document import phrases
 from apiglot.files.stamps import stamp_file
 from apiglot.fragments.notices import Notices
 from apiglot.fragments.theme_strings import load_page_translations
-from apiglot.i18n.extraction.page_texts import list_meta_texts, list_page_keys
+from apiglot.i18n.extraction.page_texts import NAV_SECTIONS, is_optional, list_meta_texts, list_page_keys
 from apiglot.i18n.extraction.texts import OWN_PAGES
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.languages.prose import count_words
@@ -42,8 +43,8 @@ _HEADING_ID = re.compile(r'^<h1\b[^>]* id="([^"]*)"|^<p>#', re.MULTILINE)
 """With pymdownx.saneheaders, `#123 is fixed` is a paragraph."""
 _WITH_BADGE = frozenset({"paragraph", "list item", "cell", "link"})
 """The blocks that show their language, or that they are drafts, in a badge. A heading also goes into the contents."""
-_WITHOUT_TAGS = frozenset({"image", "tab"})
-"""A tag would show in the `alt` of an image, and change the anchor of a tab."""
+_WITHOUT_TAGS = frozenset({"image", "tooltip", "tab"})
+"""A tag would show in the `alt` of an image or in a tooltip, and change the anchor of a tab."""
 
 
 class CatalogPages:
@@ -95,7 +96,7 @@ class CatalogPages:
         block_texts = list(zip(blocks, texts[len(meta_texts) :], strict=True))
         translated_starts = {block.start for block, text in block_texts if self._is_translated(text)}
         anchors = self._find_anchors(markdown, headings)
-        coverage = self._measure(self._shown[src_uri].values())
+        coverage = self._measure([text for key, text in self._shown[src_uri].items() if not is_optional(key)])
         page.meta[TRANSLATION] = PageTranslation(
             # The pseudo-locale has no translator to tell.
             notice="" if self._folders.locale == PSEUDO_LOCALE else self._notices.describe_written_page(coverage),
@@ -104,19 +105,33 @@ class CatalogPages:
             anchors=tuple(anchors.values()),
             translated_anchors=tuple(anchor for start, anchor in anchors.items() if start in translated_starts),
         )
-        for name, text in meta_texts.items():
-            if self._is_translated(text):
-                page.meta[name] = self._label_in_words(join_lines(text.text), text)
+        self._translate_meta(page.meta, meta_texts)
 
         changes = []
         for block, text in block_texts:
             if self._is_translated(text):
                 changes.append((block, break_list_lines(self._format_translation(block, text), block.read(markdown))))
+            elif is_optional(text.key):
+                continue
             # A tag would hide a formula from an extension that looks for it at the start of a block.
             elif block.kind not in _WITHOUT_TAGS and not block.msgid.startswith(("$$", "\\[")):
                 changes.append((block, self._mark_untranslated(block.read(markdown), block, coverage)))
         # A mark does not change an anchor, and the site knows an untranslated heading's better than `_find_anchors`.
         return rewrite_page(markdown, changes, {start: anchors.get(start, "") for start in translated_starts})
+
+    def _translate_meta(self, meta: MutableMapping[str, Any], texts: Mapping[str, Localized]) -> None:
+        translated = {}
+        for name, text in texts.items():
+            if self._is_translated(text):
+                translated[name] = self._label_in_words(join_lines(text.text), text)
+        if isinstance(sections := meta.get(NAV_SECTIONS), dict):
+            renamed = {}
+            for number, (title, pages) in enumerate(sections.items(), 1):
+                translation = translated.pop(f"{NAV_SECTIONS}.{number}", title)
+                # With one translation for two titles, the second section would replace the first.
+                renamed[title if translation in renamed else translation] = pages
+            meta[NAV_SECTIONS] = renamed
+        meta.update(translated)
 
     def _look_up(self, keys: Iterable[MessageKey]) -> dict[MessageKey, Localized]:
         return {(context, msgid): self._translations.lookup(msgid, context) for context, msgid in keys}

@@ -27,6 +27,8 @@ _BAR = re.compile(rf"\\.|{CODE_SPAN}|\{{\{{.*?\}}\}}|(?P<sign>\|)")
 """Captures a `|` that would end a cell."""
 _BRACKET = re.compile(rf"\\.|{CODE_SPAN}|\{{\{{.*?\}}\}}|(?P<sign>[\[\]])")
 """Captures a bracket that could end the text of a link."""
+_TOOLTIP_END = re.compile(r"""(?P<sign>["'()|])""")
+"""Captures a sign that could end a tooltip, its link or its cell."""
 _FINAL_HASH = re.compile(r"(?<!\\)#\Z")
 """The end of `Client für C#`, which would be the closing mark of a heading."""
 _LOOSE_UNDERSCORE = re.compile(r"(?<![^\W_])_")
@@ -49,6 +51,8 @@ def escape_translation(translation: str, msgid: str, kind: BlockKind) -> str:
     match kind:
         case "title" | "tab":
             return text  # No block can start inside its quotes.
+        case "tooltip":
+            return _TOOLTIP_END.sub(_escape_as_entity, text)
         case "link" | "image":
             # Either can be alone in a cell.
             return _BAR.sub(_escape_as_entity, _BRACKET.sub(_escape_sign, text))
