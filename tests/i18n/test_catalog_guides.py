@@ -269,3 +269,22 @@ def test_a_merge_brings_a_correction_to_a_page_that_was_renamed_meanwhile(projec
     run(project, "sync")
 
     assert UKRAINIAN | {"Free": "Безплатно"} == list_shown(project, "prices.md")
+
+
+def test_a_correction_outlives_a_move_a_rewording_and_its_reversal(project):
+    git(project, "init", "--initial-branch", "main")
+    commit(project)
+    git(project, "switch", "--create", "translator")
+    translate(project, {RETRY: "Повторювати безпечно."})
+    commit(project)
+    git(project, "switch", "main")
+    edit_guides(project, {"fees.md": FEES.replace(RETRY, ""), "retries.md": f"# Retries\n\n{RETRY}\n"})
+    edit_guides(project, {"retries.md": "# Retries\n\nYou can never retry.\n"})
+    commit(project)
+
+    with suppress(CalledProcessError):
+        git(project, "merge", "translator")
+    run(project, "sync")
+    edit_guides(project, {"retries.md": f"# Retries\n\n{RETRY}\n"})
+
+    assert {RETRY: "Повторювати безпечно."} == list_shown(project, "retries.md")

@@ -337,3 +337,10 @@ def test_the_originals_are_not_harvested(tmp_path):
     output = run_apiglot("harvest", "--locale", "uk", FILE, cwd=tmp_path, exit_code=3).output
 
     assert "uk is the language of the originals" in output
+
+
+def test_a_sorted_list_waits_for_review_and_the_rest_is_approved(project):
+    write_pair(project, "# Fees\n\n- Alcohol\n- Cloth\n- Water\n", "# Тарифи\n\n- Вода\n- Спирт\n- Тканина\n")
+
+    assert not harvest(project, "--accept")[FILE]["whole"]
+    assert {"Fees": "translated"} | dict.fromkeys(("Alcohol", "Cloth", "Water"), "doubtful") == list_states(project)

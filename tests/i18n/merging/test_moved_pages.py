@@ -40,9 +40,26 @@ def extract(pages: dict[str, list[str]]):
 def test_a_short_text_moves_only_with_its_page_or_its_sentence(before, now, moved):
     moves = find_moves(extract(before), extract(now))
 
-    assert {("page: a.md", msgid): "page: b.md" for msgid in moved} == moves.texts
+    assert {("page: a.md", msgid): ("page: b.md", msgid) for msgid in moved} == moves.texts
 
 
 @pytest.mark.parametrize("context", ["page", "page: size"])
 def test_an_owners_context_is_not_that_of_a_page(context: str):
     assert not is_page_text((context, "The number."))
+
+
+def test_a_sentence_moves_although_its_relative_link_changes():
+    old, new = "Read the [fees](fees.md).", "Read the [fees](../fees.md)."
+
+    moves = find_moves(extract({"a.md": ["# A", old]}), extract({"a.md": ["# A"], "in/b.md": [new]}))
+
+    assert {("page: a.md", old): ("page: in/b.md", new)} == moves.texts
+
+
+def test_a_heading_that_all_pages_share_follows_each_renamed_page():
+    def extract_folder(folder):
+        return extract({f"{folder}/{n}.md": ["# Next steps", f"Turn key {n}."] for n in range(30)})
+
+    moves = find_moves(extract_folder("old"), extract_folder("new"))
+
+    assert {f"page: old/{n}.md": f"page: new/{n}.md" for n in range(30)} == moves.pages

@@ -13,6 +13,7 @@ from msgspec.structs import replace
 from apiglot.commands.merging.catalog_sides import Sides
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.accepted_copies import is_corrected, make_link, take_back
+from apiglot.i18n.merging.addresses import mask_addresses
 from apiglot.i18n.merging.archive import add_to_archive
 from apiglot.i18n.merging.block_pairs import is_related
 from apiglot.i18n.merging.stale_po_files import identify_field
@@ -27,10 +28,10 @@ def take_back_unlinked_copies(path: str, sides: Sides, catalogs: MutableMapping[
     candidates = [entry for key, entry in catalogs[path].by_key.items() if key not in sides.base.by_key]
     if archive_path is not None:
         candidates += catalogs[archive_path].entries
-    candidate_texts = {entry.forms for entry in candidates}
+    candidate_texts = {_mask_forms(entry) for entry in candidates}
 
     for base, correction, other_side in _iter_corrections(sides):
-        if base.forms not in candidate_texts:
+        if _mask_forms(base) not in candidate_texts:
             continue
         catalog = catalogs[path]
         new_keys = other_side.by_key.keys() - sides.base.by_key.keys()
@@ -63,9 +64,14 @@ def _iter_corrections(sides: Sides) -> Iterator[tuple[PoEntry, PoEntry, Catalog]
                 yield base, entry, other_side
 
 
+def _mask_forms(entry: PoEntry) -> tuple[str, ...]:
+    """A paragraph that moves to another folder takes its translation along, with other relative links."""
+    return tuple(map(mask_addresses, entry.forms)) if is_page_text(entry.key) else entry.forms
+
+
 def _is_copy(entry: PoEntry, original: PoEntry, *, may_have_moved: bool = False) -> bool:
     """Return whether an entry publishes the text of `original` for another wording of its source text."""
-    if entry.forms != original.forms or not entry.is_published:
+    if _mask_forms(entry) != _mask_forms(original) or not entry.is_published:
         return False
     # A paragraph of a hand-written page has that page as its msgctxt.
     is_moved = may_have_moved and is_page_text(entry.key) and is_page_text(original.key)

@@ -1,13 +1,13 @@
 """Read the three versions of a conflicted catalog."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from apiglot.errors import CatalogError
 from apiglot.files.conflicts import Conflict, split_sides
 from apiglot.i18n.extraction.texts import OWN_PAGES
-from apiglot.i18n.merging.moved_pages import find_moves
-from apiglot.i18n.po.entries import Catalog
+from apiglot.i18n.merging.moved_pages import find_branch_moves
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import read_po_with_duplicates
 from apiglot.i18n.po.formats import require_known_format
 from apiglot.i18n.po.three_way import join_duplicate_entries
@@ -24,8 +24,10 @@ class Sides(NamedTuple):
     theirs: Catalog
 
 
-def read_sides(conflict: Conflict, empty: Catalog, interpret: Interpreter) -> Sides:
+def read_sides(conflict: Conflict, empty: Catalog, interpret: Interpreter, archived: Sequence[PoEntry] = ()) -> Sides:
     """Return the versions in git's index. `empty` gives the path, the domain and the locale.
+
+    `archived` are the entries of the locale's merged archive.
 
     Raises:
         CatalogError: Ours or theirs is not a valid catalog.
@@ -44,9 +46,18 @@ def read_sides(conflict: Conflict, empty: Catalog, interpret: Interpreter) -> Si
             # Both sides have repaired the file, so every entry counts as new.
             versions.append(empty)
     if empty.domain == OWN_PAGES:
-        # If one side has renamed a page, the other side's work on it gets the new name too.
-        for position in (1, 2):
-            versions = list(map(find_moves(versions[0].entries, versions[position].entries).apply, versions))
+        return align_pages(versions, archived)
+    return _join_duplicates(versions)
+
+
+def align_pages(versions: Sequence[Catalog], elsewhere: Sequence[PoEntry]) -> Sides:
+    """Give a block of a page one key in all three versions, so that a side's work on it follows the other's move."""
+    for position in (1, 2):
+        versions = list(map(find_branch_moves(versions[0], versions[position], elsewhere).apply, versions))
+    return _join_duplicates(versions)
+
+
+def _join_duplicates(versions: Sequence[Catalog]) -> Sides:
     return Sides(*(join_duplicate_entries(version, keep_rivals=False) for version in versions))
 
 

@@ -17,7 +17,7 @@ from msgspec.structs import replace
 
 from apiglot.commands.merging.accepted_copies import take_back_unlinked_copies
 from apiglot.commands.merging.archives import merge_archives
-from apiglot.commands.merging.catalog_sides import Sides, read_sides
+from apiglot.commands.merging.catalog_sides import Sides, align_pages, read_sides
 from apiglot.commands.merging.displaced_entries import Rivals, update_displaced_entries
 from apiglot.errors import CatalogError, DuplicateMessageError
 from apiglot.files.conflicts import Conflict, judge_edits
@@ -25,7 +25,7 @@ from apiglot.files.ownership.signatures import is_signed_catalog
 from apiglot.files.plan import read_files, read_tree, relative_path
 from apiglot.i18n.catalogs.folder import Catalogs, Layout, restore_authors
 from apiglot.i18n.catalogs.round_trips import restore_review_states
-from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.extraction.texts import ARCHIVE, OWN_PAGES
 from apiglot.i18n.merging.last_edits import FROM_ONE_BRANCH
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import format_entry, format_po, read_po, read_po_with_duplicates
@@ -199,9 +199,11 @@ class _LocaleMerge:
                 files[path] = _format_catalog(catalog, self.contents[path], rivals)
         return files
 
-    def _merge_archive_again(self, first: Conflict, sides_by_path: Mapping[str, Sides]) -> None:
+    def _merge_archive_again(self, first: Conflict, sides_by_path: dict[str, Sides]) -> None:
         """Merge a conflicted archive with the help of the other files, which could not be read without it."""
         if first.path == self._archive_path and first.marker_line:
+            pages = self._catalogs.get(self._layout.po_path(self._locale, OWN_PAGES))
+            sides_by_path[first.path] = align_pages(sides_by_path[first.path], pages.entries if pages else ())
             bases = [sides.base for path, sides in sides_by_path.items() if path != first.path]
             self._catalogs[first.path] = merge_archives(sides_by_path[first.path], bases)
 
@@ -234,7 +236,8 @@ class _LocaleMerge:
     def _add_merged_file(self, conflict: Conflict) -> Sides:
         """Merge one file into `_catalogs` and `_rivals`, and return its three versions."""
         empty = Catalog(domain=_name_domain(conflict.path), locale=self._locale, where=conflict.path)
-        sides = read_sides(conflict, empty, self._interpret)
+        archive = self._catalogs.get(self._archive_path, empty)
+        sides = read_sides(conflict, empty, self._interpret, archive.entries)
         if not conflict.marker_line:
             # One side deleted the file. The update moves or archives the texts that the other side has.
             self._catalogs[conflict.path] = sides.theirs if conflict.ours is None else sides.ours

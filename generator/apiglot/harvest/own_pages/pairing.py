@@ -12,6 +12,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.harvest.own_pages.differences import find_drift, has_displaced_blocks
+from apiglot.harvest.own_pages.order import find_unproven_blocks
 from apiglot.harvest.own_pages.texts import FileText, TranslatedFile
 from apiglot.harvest.results import Candidate, Outcome, PageReport
 from apiglot.i18n.checks.context import CheckContext
@@ -25,6 +26,7 @@ _PAIRING_CHECKS = frozenset({
 })  # fmt: skip
 """Plain prose has no code, links or numbers, so often only the last three notice that two blocks are no pair."""
 _SEVERAL_WORDINGS = "the page has this text in several places, which the file translates differently"
+_OTHER_ORDER = "the file may have this block and its neighbours in another order; check that it translates this one"
 _SHARED_TITLE = "all pages share this title, and most of its places do not have this translation"
 
 
@@ -41,6 +43,8 @@ def pair_file(file: TranslatedFile, context: CheckContext, entries: Mapping[Mess
     """
     pairs = [_Pair(source, text, _find_doubt(source, text, context, entries)) for source, text in _zip_texts(file)]
     problem = _explain_unverified(file, pairs)
+    if not problem:
+        pairs = _doubt_unproven_order(file, pairs, entries)
 
     outcomes, missing, used = [], [], set()
     origins = _trace_origins([pair.source.key for pair in pairs], [text.key for text in file.today.texts])
@@ -72,13 +76,28 @@ def _find_doubt(source: FileText, text: FileText, context: CheckContext, entries
     if text.wording == source.wording:
         return ""
     stored = entries.get(source.key)
-    is_approved = stored is not None and stored.translated and stored.msgstr == text.wording
     # The comment of the entry can dismiss a check.
     entry = replace(stored or PoEntry(msgctxt=source.key[0], msgid=source.wording), msgstr=text.wording)
     for finding in check_translation(entry.as_reviewed(), context):
-        if finding.withholds or (finding.check in _PAIRING_CHECKS and not is_approved):
+        if finding.withholds or (finding.check in _PAIRING_CHECKS and not _is_approved(stored, text)):
             return finding.advice
     return ""
+
+
+def _is_approved(stored: PoEntry | None, text: FileText) -> bool:
+    return stored is not None and stored.translated and stored.msgstr == text.wording
+
+
+def _doubt_unproven_order(
+    file: TranslatedFile, pairs: Sequence[_Pair], entries: Mapping[MessageKey, PoEntry]
+) -> list[_Pair]:
+    """Doubt the pairs that may be crosswise. Unlike a shift, that says nothing against the rest of the page."""
+    unproven = {file.translation.blocks[index] for index in find_unproven_blocks(file.original, file.translation)}
+    doubted = []
+    for pair in pairs:
+        is_open = pair.text in unproven and not _is_approved(entries.get(pair.source.key), pair.text)
+        doubted.append(pair._replace(doubt=_OTHER_ORDER) if is_open else pair)
+    return doubted
 
 
 def _explain_unverified(file: TranslatedFile, pairs: Sequence[_Pair]) -> str:

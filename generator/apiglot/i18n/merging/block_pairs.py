@@ -117,10 +117,14 @@ class _Words:
         """Return whether `part` has taken more words from `whole`, beside those of `rest`, than it has added.
 
         Parallel items also share words, but `rest` has those too: "Bulky parcels arrive within a month." is no part of
-        "Standard parcels arrive within a week.".
+        "Standard parcels arrive within a week.". A part may have grown by more if it has most of what `rest` left out,
+        unless `rest` has replaced those words.
         """
-        taken = (self._words[part] & self._words[whole]) - self._words[rest]
-        return len(taken) >= len(self._words[part] - self._words[whole])
+        left_out = self._words[whole] - self._words[rest]
+        taken = self._words[part] & left_out
+        replacements = self._words[rest] - self._words[whole]
+        has_remainder = len(taken) >= _MIN_JOINED * len(left_out) and len(taken) > len(replacements) + 1
+        return has_remainder or len(taken) >= len(self._words[part] - self._words[whole])
 
 
 def _pair_changed_blocks(

@@ -13,6 +13,7 @@ from typing import Any
 
 from markdown import Markdown
 from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.plugins import get_plugin_logger
 from mkdocs.structure.pages import Page
 from msgspec.structs import replace
 
@@ -25,7 +26,7 @@ from apiglot.i18n.extraction.page_texts import NAV_SECTIONS, is_optional, list_m
 from apiglot.i18n.extraction.texts import OWN_PAGES
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.languages.prose import count_words
-from apiglot.i18n.po.entries import MessageKey
+from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey
 from apiglot.i18n.review.coverage import Coverage
 from apiglot.i18n.translations import Localized, Translations
 from apiglot.indexes.records import PageCoverage
@@ -39,6 +40,7 @@ from apiglot.text.translated.page_markup import join_lines
 from apiglot.text.translated.page_rewriting import break_list_lines, escape_translation, rewrite_page
 from apiglot.text.translated.page_signs import may_have_macro
 
+_log = get_plugin_logger("apiglot")
 _HEADING_ID = re.compile(r'^<h1\b[^>]* id="([^"]*)"|^<p>#', re.MULTILINE)
 """With pymdownx.saneheaders, `#123 is fixed` is a paragraph."""
 _WITH_BADGE = frozenset({"paragraph", "list item", "cell", "link"})
@@ -87,6 +89,7 @@ class CatalogPages:
         self._shown[src_uri] = self._look_up(keys)
         texts = [self._shown[src_uri][key] for key in keys]
         if not any(map(self._is_translated, texts)):
+            self._advise_sync(src_uri, keys)
             return markdown
 
         meta_texts = dict(zip(list_meta_texts(page.meta), texts, strict=False))
@@ -132,6 +135,13 @@ class CatalogPages:
                 renamed[title if translation in renamed else translation] = pages
             meta[NAV_SECTIONS] = renamed
         meta.update(translated)
+
+    def _advise_sync(self, src_uri: str, keys: Sequence[MessageKey]) -> None:
+        """Tell a writer why a renamed page has lost its translations. In CI, `check` reports that, and builds pass."""
+        entries = [self._translations.entry(msgid, context) for context, msgid in keys if context != PAGE_TEXT]
+        if self._config.extra.get("live") and entries and not any(entries):
+            advice = "run `apiglot sync`, which also brings along the translations of a renamed page"
+            _log.warning("Doc file '%s': is not in %s.po yet; %s", src_uri, OWN_PAGES, advice)
 
     def _look_up(self, keys: Iterable[MessageKey]) -> dict[MessageKey, Localized]:
         return {(context, msgid): self._translations.lookup(msgid, context) for context, msgid in keys}
