@@ -7,6 +7,8 @@ The times include child processes, also those that outlive a test, such as Chrom
 They come from Linux's /proc.
 """
 
+# ruff: noqa: T201 - the summary is for the terminal
+
 import os
 import sys
 import sysconfig
