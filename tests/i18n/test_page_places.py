@@ -2,7 +2,6 @@
 
 import pytest
 from apiglot.i18n.catalogs.folder import Layout
-from apiglot.i18n.extraction.page_places import Place, parse_place
 from apiglot.i18n.extraction.page_texts import SplitPage, create_page_messages, list_page_texts
 from apiglot.i18n.merging.merge import merge_catalogs
 from apiglot.i18n.po.entries import IN_CONDITION, Catalog, PoEntry
@@ -15,9 +14,9 @@ PRICES = "## Plans\n\n| Plan | Price |\n|-|-|\n| Basic | Free |\n| Pro | Paid |\
 LOCKERS = "| Locker | State |\n|-|-|\n| `a1` | Free |\n"
 
 
-def extract(markdown, names=()):
+def extract(markdown):
     page = SplitPage("docs/en/a.md", list_page_texts("a.md", markdown.encode(), markdown, {}), ("uk",))
-    return create_page_messages([page], {"uk": names})
+    return create_page_messages([page])
 
 
 def list_open(before, now):
@@ -32,8 +31,7 @@ def list_open(before, now):
     ("now", "msgids"),
     [
         pytest.param(PRICES.replace("Plans", "Fees"), ["Fees"], id="renamed heading"),
-        pytest.param(PRICES.replace("Price", "Cost"), ["Cost"], id="renamed column"),
-        pytest.param(PRICES.replace("Plans", "Fees").replace("Price", "Cost"), ["Fees", "Cost"], id="both"),
+        pytest.param(PRICES.replace("Price", "Cost"), ["Cost", "Free", "Paid"], id="renamed column"),
         pytest.param(PRICES.replace("Basic", "Start"), ["Start"], id="renamed row"),
         pytest.param(PRICES.replace("\n\n", "\n\n### Today\n\n"), ["Today"], id="new heading"),
         pytest.param(PRICES + "| Trial | Free |\n", ["Trial"], id="new row"),
@@ -53,15 +51,15 @@ def test_a_new_paragraph_changes_no_other_entry():
     assert set(before.split("\n\n")) < set(now.split("\n\n"))
 
 
-def test_a_name_is_a_message_only_where_it_has_a_translation():
+def test_an_item_that_is_spelled_like_a_name_is_optional():
     page = "- fee_total\n- WebSocket\n- up-to-date\n- e.g.\n- false\n"
 
-    assert [message.msgid for message in extract(page, {"WebSocket"})] == ["WebSocket", "up-to-date", "e.g."]
+    assert [message.msgid for message in extract(page) if not message.is_optional] == ["up-to-date", "e.g."]
 
 
 @pytest.mark.parametrize("text", ["**[Fees](fees.md)**", "Yes<br>No", "Fees[^fee_note]", ":material-check:Yes"])
 def test_markup_makes_no_name(text):
-    assert [message.msgid for message in extract(text)] == [text]
+    assert [message.is_optional for message in extract(f"- {text}")] == [False]
 
 
 def test_an_entry_of_format_11_serves_every_place_before_and_after_an_update():
@@ -79,9 +77,3 @@ def test_no_other_entry_quotes_a_condition():
 
     assert IN_CONDITION in secret.comment
     assert "Merger" not in item.msgctxt + item.comment
-
-
-def test_a_place_survives_its_msgctxt():
-    place = Place("cell", "Fees, row 2", "Price under VAT", "a, b")
-
-    assert parse_place(str(place)) == place

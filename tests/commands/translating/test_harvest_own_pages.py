@@ -222,11 +222,11 @@ def test_a_text_with_two_translations_is_not_approved(project):
     assert "1 block not taken (line 11)" in report["verdict"]
 
 
-def test_a_name_is_taken_only_if_the_file_translates_it(project):
+def test_a_name_is_taken_as_the_file_spells_it(project):
     write_pair(project, "# Fees\n\n- WebSocket\n- fee_total\n", "# Тарифи\n\n- Вебсокет\n- fee_total\n")
 
     assert harvest(project, "--accept")[FILE]["whole"]
-    assert list_states(project) == {"Fees": "translated", "WebSocket": "translated"}
+    assert list_states(project) == {"Fees": "translated", "WebSocket": "translated", "fee_total": "translated"}
 
 
 def test_the_title_of_one_note_is_not_published_on_other_pages(project):
