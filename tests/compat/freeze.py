@@ -4,7 +4,7 @@ Usage: python -m tests.compat.freeze VERSION VENV CHECKOUT
 
 VENV has the release installed, and CHECKOUT is its source tree. The result, releases/VERSION.zip, has `project`,
 `templates`, `guides` and interface.json, and is never edited. Two releases have the version 0.1.0, so their names are
-0.1.0-first and 0.1.0-second. The releases up to 0.24.0 have no tag; their commits are:
+0.1.0-first and 0.1.0-second. The releases up to 0.25.0 have no tag; their commits are:
 
     0.1.0-first   0e8087c     0.3.0  1e8844d2     0.6.0  f880c3cf     0.9.0   15508087
     0.1.0-second  9a36c76     0.4.0  9e212059     0.7.0  dea6eb29     0.10.0  44317392
@@ -22,6 +22,7 @@ VENV has the release installed, and CHECKOUT is its source tree. The result, rel
                                                                       0.22.0  d368fe445
                                                                       0.23.0  0b9294953
                                                                       0.24.0  c79dfb2f9
+                                                                      0.25.0  d5da96a7f
 
 For 0.4.0 and 0.5.0, the archive also has a REST project in `rest`, one with waiting translations in `waiting`,
 and a site that uses only the plugin in `plugin`. For 0.5.0, it has translated documents in `documents`, a Japanese
@@ -66,6 +67,7 @@ from tests.compat.project_0_21 import make_project_of_0_21
 from tests.compat.project_0_22 import make_project_of_0_22
 from tests.compat.project_0_23 import make_project_of_0_23
 from tests.compat.project_0_24 import make_project_of_0_24
+from tests.compat.project_0_25 import make_project_of_0_25
 
 HERE = Path(__file__).parent
 SETTINGS = """\
@@ -481,6 +483,7 @@ SMALL_PROJECTS = {
     (0, 22): make_project_of_0_22,
     (0, 23): make_project_of_0_23,
     (0, 24): make_project_of_0_24,
+    (0, 25): make_project_of_0_25,
 }
 
 

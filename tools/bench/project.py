@@ -11,9 +11,9 @@ from tempfile import mkdtemp
 from tools.bench.measure import BenchError, Run, count_instructions, measure_peak_memory, run
 
 REPOSITORY = Path(__file__).parents[2]
-PREVIOUS = "c79dfb2f9"
+PREVIOUS = "d5da96a7f"
 """The commit of the release that the benchmark compares with."""
-PREVIOUS_VERSION = "0.24.0"
+PREVIOUS_VERSION = "0.25.0"
 PEER = "mkdocs-crd-viewer==0.2.2"
 LOCALES = ("en", "uk", "ko")
 _SAMPLE_PROJECT = ("apiglot.yml", "docs", "locales", "mkdocs*.yml", "model", "templates")
