@@ -3,27 +3,18 @@
 Once the file is deleted, its page takes all of that from the original, so each difference is something to lose.
 """
 
-import re
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 from itertools import zip_longest
 
 from markdown.extensions.toc import slugify
 
+from apiglot.harvest.own_pages.layout import remove_layout
 from apiglot.harvest.own_pages.texts import BLOCK, Line, SplitFile
 from apiglot.harvest.results import Drift
 from apiglot.output import format_count
 
 _EXCERPT = 60
-_TABLE_RULE = re.compile(r"[\s>:-]*\|[\s|:-]*")
-"""`| --- | :-: |`"""
-_BULLET = re.compile(rf"[*+](?= +{BLOCK})")
-_NUMBER = re.compile(rf"\d+(?=\. +{BLOCK})")
-_CLOSING_MARKS = re.compile(rf"(?<={BLOCK}) +#+$")
-"""The end of `## ␣ ##`."""
-_UNDERLINE = re.compile(r"=+|-+")
-_FENCE = re.compile(r"^([\s>]*(?:`{3,}|~{3,})) +")
-"""The start of `~~~ yaml`."""
 
 
 def describe_mismatch(original: SplitFile, translation: SplitFile) -> str:
@@ -72,36 +63,12 @@ def _compare_front_matter(original: SplitFile, translation: SplitFile) -> Iterat
 
 def _compare_rest(original: SplitFile, translation: SplitFile) -> Iterator[tuple[Sequence[Line], Sequence[Line]]]:
     """Yield each run of the original's lines that the translation replaces, with its replacement."""
-    old_lines, new_lines = _replace_underlines(original.rest), _replace_underlines(translation.rest)
-    old = [_remove_layout(line.text) for line in old_lines]
-    new = [_remove_layout(line.text) for line in new_lines]
+    old_lines, new_lines = remove_layout(original.rest), remove_layout(translation.rest)
+    old, new = [line.comparable for line in old_lines], [line.comparable for line in new_lines]
     for tag, old_start, old_end, start, end in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
         if tag != "equal":
-            yield old_lines[old_start:old_end], new_lines[start:end]
-
-
-def _replace_underlines(rest: Sequence[Line]) -> list[Line]:
-    """Return the lines with `# ␣` or `## ␣` in place of each underlined heading."""
-    lines: list[Line] = []
-    for line in rest:
-        above = Line(line.number - 1, BLOCK)
-        if lines and lines[-1] == above and _UNDERLINE.fullmatch(line.text):
-            marks = "#" if line.text.startswith("=") else "##"
-            lines[-1] = Line(above.number, f"{marks} {BLOCK}")
-        else:
-            lines.append(line)
-    return lines
-
-
-def _remove_layout(line: str) -> str:
-    """Return a line without the style of its table, list, heading or fence. In code, every space can matter."""
-    if _TABLE_RULE.fullmatch(line):
-        compact = re.sub(r"-+", "-", "".join(line.split()))
-    elif BLOCK in line or line.lstrip().startswith("|"):
-        compact = "".join(_NUMBER.sub("1", _BULLET.sub("-", _CLOSING_MARKS.sub("", line))).split())
-    else:
-        return _FENCE.sub(r"\1", line)
-    return compact.removeprefix("|").removesuffix("|")
+            removed, added = old_lines[old_start:old_end], new_lines[start:end]
+            yield [line.written for line in removed], [line.written for line in added]
 
 
 def _shorten(line: Line) -> str:

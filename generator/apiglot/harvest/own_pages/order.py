@@ -1,24 +1,26 @@
 """Find the blocks that a translator may have put in another order, which a checksum of the original does not rule out.
 
 "Alcohol, Cloth, Water" is sorted in German as "Lappen, Spiritus, Wasser", so its first two pairs are crosswise.
-Siblings are the items of a list, the rows of a table, terms or sections. A name, a number, code or a link can show
-which is which. Those without such proof are held if people sort their like: they are no sentences, or the original is
-alphabetical. The translation's order is not read, since each language has its own.
+Siblings are the items of a bulleted list, the rows of a table, terms or sections. A name, a number, code or a link can
+show which is which. Those without such proof are held if people sort their like: they are no sentences, or the original
+is alphabetical. The translation's order is not read, since each language has its own.
 """
 
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
-from itertools import takewhile
-from typing import NamedTuple
+from itertools import islice
+from typing import Literal, NamedTuple
 
+from apiglot.harvest.own_pages.layout import PlainLine, remove_layout
 from apiglot.harvest.own_pages.texts import BLOCK, FileText, SplitFile
+
+_Kind = Literal["item", "row", "term", "section"]
 
 _TOKEN = re.compile(r"[a-z][a-z0-9_]{2,}|\d+")
 """Finds `linux`, `node_name` and `80`. A shorter word, such as "in", can be in both languages by chance."""
-_MARKS = re.compile(r"[\s>]*(?:#+|[-*+:](?=\s))?")
-"""The start of `  - ␣`, `## ␣` or `: ␣`."""
-_SIBLING_KINDS = frozenset({"list item", "cell", "term", "heading"})
+_SENTENCE_END = re.compile(r"[.:!?。：！？][*_]*\Z")
+"""The end of `**Call us.**`"""
 _MIN_SORTED = 3
 """Two siblings are sorted by chance half of the time."""
 
@@ -26,18 +28,23 @@ _MIN_SORTED = 3
 class _Line(NamedTuple):
     """A line of the original, and the indexes of the blocks that start in it."""
 
-    text: str
-    kind: str
+    plain: PlainLine
     indexes: Sequence[int]
+    kind: _Kind | None
+    """The kind of the sibling that it opens."""
 
     @property
-    def marks(self) -> str:
-        return _MARKS.findall(self.text)[0]
+    def depth(self) -> int:
+        """The level of a heading, or the indentation of another line."""
+        if self.kind == "section":
+            return self.plain.content.index(" ")
+        return len(self.plain.margin)
 
 
 class _Sibling(NamedTuple):
     """An item, a row, a term or a section, with all that belongs to it."""
 
+    kind: _Kind
     indexes: Sequence[int]
     rest: str
     """Its marks, numbers and samples, which the translation has at the same place."""
@@ -48,46 +55,76 @@ def find_unproven_blocks(original: SplitFile, translation: SplitFile) -> set[int
     unproven: set[int] = set()
     for siblings in _iter_siblings(_list_lines(original)):
         openings = [original.blocks[sibling.indexes[0]] for sibling in siblings]
-        if _are_names(openings) or _is_sorted(openings):
-            for alike in _group_interchangeable(siblings, original.blocks, translation.blocks):
-                unproven.update(index for sibling in alike for index in sibling.indexes)
+        # Nearly every heading is no sentence, so that says nothing.
+        are_names = siblings[0].kind != "section" and _are_names(openings)
+        if are_names or _is_sorted(openings):
+            for sibling in _iter_interchangeable(siblings, original.blocks, translation.blocks):
+                unproven.update(sibling.indexes)
     return unproven
 
 
 def _list_lines(file: SplitFile) -> list[_Line]:
-    indexes = iter(range(len(file.blocks)))
-    lines = []
-    for line in file.rest:
-        own = [index for _, index in zip(range(line.text.count(BLOCK)), indexes, strict=False)]
-        lines.append(_Line(line.text, file.blocks[own[0]].kind if own else "", own))
+    all_indexes = iter(range(len(file.blocks)))
+    lines: list[_Line] = []
+    for plain in remove_layout(file.rest):
+        indexes = list(islice(all_indexes, plain.content.count(BLOCK)))
+        if plain.role == "table rule" and lines:
+            lines[-1] = lines[-1]._replace(kind=None)  # The headings of the columns are no row.
+        lines.append(_Line(plain, indexes, _find_kind(plain, [file.blocks[index] for index in indexes])))
     return lines
 
 
+def _find_kind(line: PlainLine, blocks: Sequence[FileText]) -> _Kind | None:
+    """The marks decide, since an item or a row can start with any kind of block, such as a link."""
+    if line.role != "other":
+        return "row" if line.role == "row" else None
+    if line.content.startswith("- "):
+        return "item"
+    if line.content.startswith("#") and not line.margin:
+        return "section"
+    return "term" if blocks and blocks[0].kind == "term" else None
+
+
 def _iter_siblings(lines: Sequence[_Line]) -> Iterator[list[_Sibling]]:
-    """Yield the items of each list, the rows of each table, and so on. A table's rule sets its header apart."""
-    runs: dict[tuple[int, str, str], list[_Sibling]] = {}
-    """By the position at which the next sibling would be, and by its kind and marks."""
-    for position, line in enumerate(lines):
-        if line.kind in _SIBLING_KINDS:
-            parts = [line, *takewhile(lambda other, parent=line: _belongs_to(other, parent), lines[position + 1 :])]
-            indexes = [index for part in parts for index in part.indexes]
-            rest = "\n".join("".join(part.text.split()) for part in parts)
-            run = runs.pop((position, line.kind, line.marks), [])
-            runs[position + len(parts), line.kind, line.marks] = [*run, _Sibling(indexes, rest)]
-    yield from (run for run in runs.values() if len(run) > 1)
+    """Yield the items of each list, the rows of each table, and so on."""
+    taken: set[int] = set()
+    for start, first in enumerate(lines):
+        if first.kind is None or start in taken:
+            continue
+        siblings = []
+        position = start
+        while position < len(lines):
+            line = lines[position]
+            end = position + 1
+            if (line.kind, line.depth) == (first.kind, first.depth):
+                while end < len(lines) and _belongs_to(lines[end], line):
+                    end += 1
+                taken.add(position)
+                siblings.append(_join_lines(first.kind, lines[position:end]))
+            elif line.indexes or line.plain.role != "other":
+                break  # A comment or `{% if beta %}` between two items does not end their list.
+            position = end
+        with_text = [sibling for sibling in siblings if sibling.indexes]
+        if len(with_text) > 1:
+            yield with_text
 
 
 def _belongs_to(line: _Line, parent: _Line) -> bool:
-    if parent.kind == "heading":
-        return line.kind != "heading" or len(line.marks) > len(parent.marks)
-    is_definition = parent.kind == "term" and line.marks.endswith(":")
-    return is_definition or len(line.marks.rstrip("#-*+:")) > len(parent.marks.rstrip("-*+"))
+    if parent.kind == "section":
+        return line.kind != "section" or line.depth > parent.depth
+    is_definition = parent.kind == "term" and line.plain.content.startswith(":")
+    return is_definition or len(line.plain.margin) > parent.depth
+
+
+def _join_lines(kind: _Kind, lines: Sequence[_Line]) -> _Sibling:
+    indexes = [index for line in lines for index in line.indexes]
+    return _Sibling(kind, indexes, "\n".join(line.plain.comparable for line in lines))
 
 
 def _are_names(texts: Sequence[FileText]) -> bool:
-    """Return whether most of the texts are no sentences. Every heading is a name, so that says nothing."""
-    names = [text for text in texts if not text.wording.rstrip("*_").endswith((".", ":", "!", "?"))]
-    return texts[0].kind != "heading" and len(names) > len(texts) / 2
+    """Return whether most of the texts are no sentences."""
+    names = [text for text in texts if not _SENTENCE_END.search(text.wording)]
+    return len(names) > len(texts) / 2
 
 
 def _is_sorted(texts: Sequence[FileText]) -> bool:
@@ -95,18 +132,21 @@ def _is_sorted(texts: Sequence[FileText]) -> bool:
     return len(texts) >= _MIN_SORTED and initials == sorted(initials)
 
 
-def _group_interchangeable(
+def _iter_interchangeable(
     siblings: Sequence[_Sibling], sources: Sequence[FileText], texts: Sequence[FileText]
-) -> list[list[_Sibling]]:
-    """Group by their rest the siblings whose translations have no token that only their own source has."""
+) -> Iterator[_Sibling]:
+    """Yield the siblings that neither their rest nor a token of their translation tells apart."""
     source_tokens = [_collect_tokens(sibling, sources) for sibling in siblings]
     uses = Counter(token for tokens in source_tokens for token in tokens)
     by_rest = defaultdict(list)
     for sibling, tokens in zip(siblings, source_tokens, strict=True):
-        if not any(uses[token] == 1 for token in tokens & _collect_tokens(sibling, texts)):
+        shared = tokens & _collect_tokens(sibling, texts)
+        if not any(uses[token] == 1 for token in shared):
             by_rest[sibling.rest].append(sibling)
-    # The only one without proof has no other place to be.
-    return [alike for alike in by_rest.values() if len(alike) > 1]
+    for alike in by_rest.values():
+        # The only one without proof has no other place to be.
+        if len(alike) > 1:
+            yield from alike
 
 
 def _collect_tokens(sibling: _Sibling, texts: Sequence[FileText]) -> set[str]:
