@@ -73,7 +73,7 @@ def _split_margin(text: str) -> tuple[str, str]:
 def _restyle_fenced_blocks(rest: Sequence[Line]) -> dict[Line, str]:
     """Return the content of each line of the fenced blocks, with one style of fence."""
     page = "\n".join(line.text for line in rest)
-    contents = {}
+    contents: dict[Line, str] = {}
     for block in find_fenced_blocks(page):
         first = page.count("\n", 0, block.start)
         opening, *inside, closing = rest[first : first + block.text.count("\n") + 1]
