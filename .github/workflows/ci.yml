@@ -98,7 +98,7 @@ jobs:
       fail-fast: false
       matrix:
         # `.ci/run --list` prints these, `maintainer`, and `exhaustive`, which newest.yml runs.
-        part: [lint, quick, disk, next-python, browser, server, data, slow]
+        part: [lint, quick, disk, next-python, browser, server, data, slow-1, slow-2]
     runs-on: ubuntu-24.04
     timeout-minutes: 40
     permissions:
@@ -127,6 +127,13 @@ jobs:
       - run: bash .ci/run "$PART"
         env:
           PART: ${{ matrix.part }}
+      # Also after a failure or a timeout, when the times are needed most.
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        if: always() && matrix.part != 'lint'
+        with:
+          name: cpu-times-${{ matrix.part }}
+          path: build/cpu-times.tsv
+          overwrite: true
   # Apiglot's README, manual steps and house style. The owner of a site may change those, so `test` does not need this job.
   maintainer:
     needs: scope
@@ -146,6 +153,12 @@ jobs:
         with:
           node-version: "26"
       - run: bash .ci/run maintainer
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        if: always()
+        with:
+          name: cpu-times-maintainer
+          path: build/cpu-times.tsv
+          overwrite: true
   # One check for branch protection to require, whatever the parts are called.
   test:
     needs: [docs, scope, site, download, part]

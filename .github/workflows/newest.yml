@@ -72,6 +72,12 @@ jobs:
       - run: bash .ci/run exhaustive
         env:
           APIGLOT_MAINTAINER: ${{ vars.APIGLOT_MAINTAINER }}
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        if: always()
+        with:
+          name: cpu-times-exhaustive
+          path: build/cpu-times.tsv
+          overwrite: true
   readme:
     name: README on ${{ matrix.system }}
     strategy:

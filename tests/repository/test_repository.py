@@ -23,7 +23,7 @@ from markdown import markdown
 
 from tests.support.git_commands import git
 from tests.support.git_settings import list_checkout_files
-from tests.support.markers import EXTENDED
+from tests.support.markers import EXTENDED, is_in_second_half
 from tests.support.programs import run_program
 from tests.support.small_sources import write
 
@@ -248,7 +248,7 @@ def list_ci_parts() -> dict[str, str]:
 
 def test_every_test_is_in_exactly_one_part_of_ci():
     expressions = [compile(markers, part, "eval") for part, markers in list_ci_parts().items() if markers]
-    names = (*EXTENDED, "disk", "everyday")
+    names = (*EXTENDED, "disk", "everyday", "second_half")
 
     for presence in product((False, True), repeat=len(names)):
         markers = dict(zip(names, presence, strict=True), extended=any(presence[: len(EXTENDED)]))
@@ -269,8 +269,25 @@ def test_the_workflow_has_a_job_for_each_part_of_ci():
 
     assert list(list_ci_parts()) == [*parts, "maintainer", "exhaustive"]
     assert f"parts=({' '.join(parts)} maintainer)" in text(".ci/run")
-    assert "bash .ci/run maintainer" == jobs["maintainer"]["steps"][-1]["run"]
-    assert "bash .ci/run exhaustive" == weekly[-1]["run"]
+    assert "bash .ci/run maintainer" == jobs["maintainer"]["steps"][-2]["run"]
+    assert "bash .ci/run exhaustive" == weekly[-2]["run"]
+
+
+@pytest.mark.parametrize(("workflow", "job"), [("ci", "part"), ("ci", "maintainer"), ("newest", "exhaustive")])
+def test_a_job_keeps_the_cpu_times_of_its_tests_even_if_it_fails(workflow, job):
+    upload = yaml.safe_load(text(f".github/workflows/{workflow}.yml"))["jobs"][job]["steps"][-1]
+
+    assert upload["uses"].startswith("actions/upload-artifact@")
+    assert upload["if"].startswith("always()")
+    assert f"\ncpu_times={upload['with']['path']}\n" in text(".ci/run")
+
+
+def test_the_two_slow_parts_have_whole_files_and_about_half_of_them_each():
+    paths = [path.relative_to(ROOT).as_posix() for path in ROOT.glob("tests/**/test_*.py")]
+    second = {path for path in paths if is_in_second_half(f"{path}::test_one")}
+
+    assert second == {path for path in paths if is_in_second_half(f"{path}::test_two[a::b]")}
+    assert 0.4 < len(second) / len(paths) < 0.6
 
 
 def test_the_parts_get_the_whole_history_and_one_download_of_the_data():

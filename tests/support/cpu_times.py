@@ -26,7 +26,8 @@ _PARTS = {
     "browser": "browser",
     "server": "server",
     "data": "data",
-    "extended": "slow",
+    "second_half": "slow-2",
+    "extended": "slow-1",
     "everyday": "quick",
     "disk": "disk",
 }
