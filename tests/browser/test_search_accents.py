@@ -59,14 +59,14 @@ def locate(title):
 
 
 @pytest.fixture(scope="module")
-def search(browser, tmp_path_factory):
+def search(tmp_path_factory):
     operations = tuple(
         SearchEntry(kind="operation", name=title, anchor=f"post-{number}", text=f"POST /p{number}", inputs=())
         for number, title in enumerate(TITLES)
     )
     pages = [SearchPage(name="Desk", url=DESK, entries=operations)]
     glossary = "en,term\norder,Bestellung\ncancel,stornieren\nticket,Fährschein\n"
-    with open_search(browser, tmp_path_factory.mktemp("accents"), pages, glossary) as ask:
+    with open_search(tmp_path_factory.mktemp("accents"), pages, glossary) as ask:
         yield ask
 
 
@@ -102,24 +102,24 @@ def test_typed_accents_choose_between_words_that_differ_only_in_them(search, wor
 
 
 @pytest.fixture(scope="module")
-def search_operations(browser, tmp_path_factory):
+def search_operations(tmp_path_factory):
     operations = []
     for title, fields in FIELDS.items():
         inputs = tuple(SearchInput(name=name, anchor=f"Desk-{name}", text=text) for name, text in fields.items())
         operations.append(SearchEntry(kind="operation", name=title, anchor=title, text="POST /desk", inputs=inputs))
     pages = [SearchPage(name="Desk", url=DESK, entries=tuple(operations))]
-    with open_search(browser, tmp_path_factory.mktemp("operations"), pages, "en,term\n") as ask:
+    with open_search(tmp_path_factory.mktemp("operations"), pages, "en,term\n") as ask:
         yield ask
 
 
 @pytest.fixture(scope="module")
-def search_kind(browser, tmp_path_factory):
+def search_kind(tmp_path_factory):
     children = []
     for fields in FIELDS.values():
         children += [SearchEntry(kind="field", name=name, anchor=f"Desk-{name}", text=fields[name]) for name in fields]
     desk = SearchEntry(kind="type", name="Desk", anchor="Desk", children=tuple(children))
     pages = [SearchPage(name="Desk", url="reference/desk/", aliases=("desks",), lacks_tree=True, entries=(desk,))]
-    with open_search(browser, tmp_path_factory.mktemp("kind"), pages, "en,term\n") as ask:
+    with open_search(tmp_path_factory.mktemp("kind"), pages, "en,term\n") as ask:
         yield ask
 
 

@@ -28,7 +28,7 @@ def list_headings(texts):
 
 
 @pytest.fixture(scope="module")
-def search(browser, tmp_path_factory):
+def search(tmp_path_factory):
     inputs = [SearchInput(name=name, anchor=name, text=text) for name, text in FIELDS.items()]
     for status, codes in CODES.items():
         inputs += [SearchInput(name=code, anchor=status, text="", of_response=True, is_code=True) for code in codes]
@@ -38,7 +38,7 @@ def search(browser, tmp_path_factory):
         SearchPage(name="Shop", url="reference/operations/about-shop/", entries=list_headings(SECTIONS)),
         SearchPage(name="Troubleshooting", url="troubleshooting/", entries=list_headings(GUIDE)),
     ]
-    with open_search(browser, tmp_path_factory.mktemp("codes"), pages, "en,term\n") as ask:
+    with open_search(tmp_path_factory.mktemp("codes"), pages, "en,term\n") as ask:
         yield ask
 
 

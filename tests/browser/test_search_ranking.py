@@ -4,7 +4,7 @@ import pytest
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage
 from msgspec.structs import replace
 
-from tests.browser.search_worker import open_search
+from tests.browser.search_worker import ask_first, ask_worker, open_search, open_worker
 
 FLEET, SHIP, GUIDE = "reference/sea/fleet-v1/", "reference/sea/ship-v1/", "guides/sailing/"
 PIER, COMMON = "reference/sea/pier-v1/", "reference/query-parameters/"
@@ -99,8 +99,8 @@ PAGES = [
 
 
 @pytest.fixture(scope="module")
-def search(browser, tmp_path_factory):
-    with open_search(browser, tmp_path_factory.mktemp("ranking"), PAGES, GLOSSARY) as ask:
+def search(tmp_path_factory):
+    with open_search(tmp_path_factory.mktemp("ranking"), PAGES, GLOSSARY) as ask:
         yield ask
 
 
@@ -236,14 +236,14 @@ def test_common_parameter_wins_over_an_alpha_field_of_the_same_name(search):
     assert search("cursor").url == f"{COMMON}#cursor"
 
 
-def test_untranslated_guides_leave_the_scores_of_the_reference_alone(search, browser, tmp_path):
+def test_untranslated_guides_leave_the_scores_of_the_reference_alone(search, tmp_path):
     guides = [SearchPage(name="Weather", url=f"guides/{n}/", text="A forecast.", older=True) for n in range(200)]
     query = "forecast that splits the day"
 
     def list_scores(answer):
         return [(row.url, row.score) for row in answer.rows if row.url.startswith("reference/")]
 
-    with open_search(browser, tmp_path, [*PAGES, *guides], GLOSSARY) as search_with_guides:
+    with open_search(tmp_path, [*PAGES, *guides], GLOSSARY) as search_with_guides:
         assert list_scores(search_with_guides(query)) == list_scores(search(query)) != []
 
 
@@ -251,6 +251,17 @@ def test_a_first_query_is_corrected_only_if_the_descriptions_lack_it_too(browser
     status = {"text": "The verdict.", "rest": "It is HullHealthy or HullBroken."}
     pages = [kind("Ship", SHIP, section("Ship", status=status), section("HullHealth", age={}))]
 
-    with open_search(browser, tmp_path, pages, GLOSSARY, is_first=True) as search_first:
-        assert f"{SHIP}#Ship-status" in search_first("HullHealthy")
-        assert f"{SHIP}#HullHealth" in search_first("HullHealtj")
+    with open_worker(browser, tmp_path, pages, GLOSSARY) as home_page:
+        assert f"{SHIP}#Ship-status" in ask_first(home_page, "HullHealthy")
+        assert f"{SHIP}#HullHealth" in ask_first(home_page, "HullHealtj")
+
+
+def test_the_worker_in_a_browser_gives_the_answers_that_these_tests_get_from_node(search, browser, tmp_path):
+    queries = ["ship", "fleet.template.decks", "Schub", "추진력", "enigne", "forecast that splits the day", "410 Gone"]
+
+    with open_worker(browser, tmp_path, PAGES, GLOSSARY) as home_page:
+        answers = ask_worker(home_page, queries)
+
+    for query, answer in zip(queries, answers, strict=True):
+        # Two versions of V8 may round a logarithm differently.
+        assert answer.rows == [row._replace(score=pytest.approx(row.score)) for row in search(query).rows] != []

@@ -46,7 +46,7 @@ def describe_ship(url, api_version, fields, lists=(), **more):
 
 
 @pytest.fixture(scope="module")
-def search(browser, tmp_path_factory):
+def search(tmp_path_factory):
     pages = [
         describe_ship(
             SHIP,
@@ -57,7 +57,7 @@ def search(browser, tmp_path_factory):
         describe_ship(OLD_SHIP, "sea.example.com/v1", ["kind"], older=True),
         describe_ship(STARSHIP, "space.example.com/v1", ["kind", "namespace"], {"List": "GET /fleet/of/all"}),
     ]
-    with open_search(browser, tmp_path_factory.mktemp("typing"), pages, GLOSSARY) as ask:
+    with open_search(tmp_path_factory.mktemp("typing"), pages, GLOSSARY) as ask:
         yield ask
 
 
