@@ -7,6 +7,7 @@ from apiglot.errors import CatalogError
 from apiglot.files.conflicts import Conflict, split_sides
 from apiglot.i18n.extraction.texts import OWN_PAGES
 from apiglot.i18n.merging.moved_pages import find_branch_moves
+from apiglot.i18n.migrations.page_keys import migrate_page_texts
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import read_po_with_duplicates
 from apiglot.i18n.po.formats import require_known_format
@@ -53,8 +54,17 @@ def read_sides(conflict: Conflict, empty: Catalog, interpret: Interpreter, archi
 def align_pages(versions: Sequence[Catalog], elsewhere: Sequence[PoEntry]) -> Sides:
     """Give a block of a page one key in all three versions, so that a side's work on it follows the other's move."""
     for position in (1, 2):
+        versions = _migrate_like(versions[position], versions, elsewhere)
         versions = list(map(find_branch_moves(versions[0], versions[position], elsewhere).apply, versions))
+        # A side may have renamed a page as well as upgraded it.
+        versions = _migrate_like(versions[position], versions, elsewhere)
     return _join_duplicates(versions)
+
+
+def _migrate_like(side: Catalog, versions: Sequence[Catalog], elsewhere: Sequence[PoEntry]) -> list[Catalog]:
+    """Give the entries of format 11 the keys that they have on one side, which may have upgraded Apiglot."""
+    other_keys = [entry.key for entry in elsewhere]
+    return [migrate_page_texts([version], side.by_key, other_keys)[0] for version in versions]
 
 
 def _join_duplicates(versions: Sequence[Catalog]) -> Sides:

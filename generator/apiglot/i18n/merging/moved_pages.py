@@ -39,8 +39,6 @@ class Moves(NamedTuple):
     pages: Mapping[str, str]
     texts: Mapping[MessageKey, MessageKey]
     """From `find_moves`, this has msgctxts without the place of a short text, like `pages`."""
-    places: Mapping[MessageKey, Sequence[str]]
-    """The msgctxts of a short text, by its key of format 11, which has no place and served all its uses in a page."""
 
     def follow(self, key: MessageKey) -> MessageKey:
         """Return a message's new key. A renamed page also takes its reworded and archived texts along."""
@@ -53,20 +51,11 @@ class Moves(NamedTuple):
         suffix = "" if is_sentence(msgid) and msgid != key[1] else context.removeprefix(page)
         return split_page_context(target)[0] + suffix, msgid
 
-    def place(self, key: MessageKey) -> list[MessageKey]:
-        """Return the keys of today for a short text's key of format 11. Any other key stays."""
-        context, msgid = key
-        return [(placed, msgid) for placed in self.places.get(key, [context])]
-
     def apply(self, catalog: Catalog) -> Catalog:
         """Return a catalog whose entries have their new keys."""
-        if not self.texts and not self.places:
+        if not self.texts:
             return catalog
-        entries = []
-        for entry in catalog.entries:
-            moved = _move_entry(entry, self.follow(entry.key))
-            entries += [_move_entry(moved, key) for key in self.place(moved.key)]
-        return replace(catalog, entries=tuple(entries))
+        return catalog.mapped(lambda entry: _move_entry(entry, self.follow(entry.key)))
 
 
 def _move_entry(entry: PoEntry, key: MessageKey) -> PoEntry:
@@ -104,7 +93,6 @@ def follow_moves(catalogs: Iterable[Catalog], messages: Iterable[Message]) -> tu
 
 def find_moves(before: Iterable[PoEntry | Message], now: Iterable[PoEntry | Message]) -> Moves:
     """Compare two lists of messages. Of several pages with the same text, the one that shares the most gets it."""
-    now = tuple(now)
     old_pages, new_pages = _index_pages(before), _index_pages(now)
     removed, added = _select_texts_only_in(old_pages, new_pages), _select_texts_only_in(new_pages, old_pages)
     ambiguous = {wording for page in (*removed.values(), *added.values()) for wording in _list_repeated_wordings(page)}
@@ -137,16 +125,7 @@ def find_moves(before: Iterable[PoEntry | Message], now: Iterable[PoEntry | Mess
                 # In a renamed page, the merge carries a cosmetic change, with its report and the links of `--accept`.
                 texts[source, old.msgid] = target, old.msgid if pages.get(source) == target else new.msgid
                 filled.add((target, new.msgid))
-    return Moves(pages, texts, _index_places(now))
-
-
-def _index_places(messages: Iterable[PoEntry | Message]) -> dict[MessageKey, list[str]]:
-    places: dict[MessageKey, list[str]] = {}
-    for message in messages:
-        page, place = split_page_context(message.msgctxt)
-        if place and is_page_text(message.key):
-            places.setdefault((page, message.msgid), []).append(message.msgctxt)
-    return places
+    return Moves(pages, texts)
 
 
 def find_branch_moves(base: Catalog, branch: Catalog, elsewhere: Iterable[PoEntry]) -> Moves:
@@ -157,7 +136,7 @@ def find_branch_moves(base: Catalog, branch: Catalog, elsewhere: Iterable[PoEntr
     """
     moves = find_moves(base.entries, branch.entries)
     stored = {entry.key: entry for entry in (*elsewhere, *branch.by_key.values()) if is_page_text(entry.key)}
-    followed = {placed for key in base.by_key for placed in moves.place(moves.follow(key))}
+    followed = set(map(moves.follow, base.by_key))
     unclaimed = defaultdict(list)
     for key, entry in stored.items():
         if key not in followed:
@@ -168,20 +147,20 @@ def find_branch_moves(base: Catalog, branch: Catalog, elsewhere: Iterable[PoEntr
     for key, entry in base.by_key.items():
         if key in branch.by_key or not (has_own_text(entry) and is_page_text(key)):
             continue
-        moved = [stored[placed] for placed in moves.place(moves.follow(key)) if placed in stored]
+        moved = stored.get(moves.follow(key))
         archived = stored.get(key)
-        if any(_has_taken_over(heir, entry) for heir in moved):
+        if moved and _has_taken_over(moved, entry):
             continue
         if archived and _has_taken_over(archived, entry):
             texts[key] = key
-        elif not archived and not any(map(has_own_text, moved)):
+        elif not archived and not (moved and has_own_text(moved)):
             heirs = [heir for heir in unclaimed[fold_wording(entry.msgid)] if _has_taken_over(heir, entry)]
             heirs = [heir for heir in heirs if heir.msgctxt == moves.follow(key)[0]] or heirs
             # One page can have several spellings of the text. From the original one, the merge finds the others.
             if len({heir.msgctxt for heir in heirs}) == 1:
                 claims[max(heirs, key=lambda heir: heir.msgid == key[1]).key].append(key)
     texts |= {keys[0]: heir for heir, keys in claims.items() if len(keys) == 1}
-    return Moves(moves.pages, texts, moves.places)
+    return Moves(moves.pages, texts)
 
 
 def _has_taken_over(heir: PoEntry, entry: PoEntry) -> bool:

@@ -29,8 +29,9 @@
     POT files and archives record this number. Other PO files keep 9, and are migrated if the POT files lack a msgid.
 11. An archive can have entries that start with `apiglot-accepted`, and link a translation to its accepted copy.
     A msgctxt that starts with `page` marks a block of a hand-written page. Other msgids are those of format 10.
-12. The msgctxt of a page's short text ends with its place.
-    The references of a page's texts have no numbers. merging/moved_pages.py carries the entries of format 11 over.
+12. The msgctxt of a page's short text ends with its place, and the references of a page's texts have no numbers.
+    Such a msgid lacks the marker of an alert, and has the final braces of a paragraph; see migrations/page_keys.py.
+    Two extracted comments mark a page's text that may be a name, and one that is inside a condition.
 
 Since 0.10.0, the paragraph of the built-in `fieldManager` names `application/apply-patch+yaml`. Its old msgid
 identifies the entry to correct in a file of any format; see migrations/media_type.py.
