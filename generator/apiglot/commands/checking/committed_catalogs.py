@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from apiglot.commands.translating.catalog_history import parse_version, read_versions
-from apiglot.commands.translating.mixed_entries import find_mixed_entries
+from apiglot.commands.translating.mixed_entries import MixedEntry, find_mixed_entries
 from apiglot.diagnostics.finding import Finding, create_finding
 from apiglot.diagnostics.registry import CHECKS
 from apiglot.files.plan import read_files
@@ -27,6 +27,7 @@ _CHECK = "catalog-mixed"
 _MISPLACED = "put the translation of another source text here"
 _UNAPPROVED = "approved a text that nobody has approved"
 _MISDOUBTED = "put the doubt about a text on its correction"
+_MISSED = "put an edit from before the upgrade into only one of this text's entries"
 _UNCHECKED = "this merge was not checked for mixed entries, because the clone lacks its parents; set `fetch-depth: 0`"
 _UNREADABLE = "merges were not checked for mixed entries, because git cannot read the repository; see `git status`"
 
@@ -40,13 +41,21 @@ def check_merges(root: Path, stored: Catalogs) -> Iterator[Finding]:
         contents |= read_versions(root, "", catalogs)  # The staged versions.
     # Several merges can have mixed the same entry, which is reported once.
     mixed = {(item.file, item.repaired.key): item for item in find_mixed_entries(root, contents)}
-    for file, repaired, originals in mixed.values():
-        wrong_state = _MISDOUBTED if repaired.translated else _UNAPPROVED
-        advice = CHECKS[_CHECK].message.format(mistake=_MISPLACED if originals else wrong_state)
+    for (file, _), item in mixed.items():
+        repaired = item.repaired
+        advice = CHECKS[_CHECK].message.format(mistake=_describe_mistake(item))
         entry = catalogs[file].by_key.get(repaired.key, repaired)
         yield create_finding(_CHECK, file, advice, locale=catalogs[file].locale, line=entry.lineno, msgid=entry.msgid)
     if catalogs and (reason := _explain_unchecked_merges(root)):
         yield create_finding(_CHECK, min(catalogs), reason, severity="warning")
+
+
+def _describe_mistake(mixed: MixedEntry) -> str:
+    if mixed.originals:
+        return _MISPLACED
+    if mixed.lacks_edit:
+        return _MISSED
+    return _MISDOUBTED if mixed.repaired.translated else _UNAPPROVED
 
 
 def _explain_unchecked_merges(root: Path) -> str:
