@@ -10,6 +10,7 @@ from tests.commands.merging.lamps import CORRECTION, MISTAKE, WAYS, Lamps
 from tests.i18n.projects import edit_entry, po_file
 
 SENTENCE = "It is checked every minute."
+NEVER = "Включва светещите лампи. Не се проверява никога."
 pytestmark = pytest.mark.slow
 each_rejection = pytest.mark.parametrize("reject", [Lamps.correct, Lamps.withdraw])
 
@@ -183,6 +184,34 @@ def test_that_holds_for_a_field_that_one_branch_has_renamed(lamps):
     assert "may predate the last edit" in lamps.accept("It is checked no minute.")
     assert lamps.published is None
     assert "merge" not in (lamps.folder / "locales/common.pot").read_text()
+
+
+def test_a_rewording_that_is_rebased_onto_another_meaning_does_not_get_its_translation(lamps):
+    def change_and_translate():
+        lamps.change("evry", "no")
+        lamps.translate(NEVER)
+
+    lamps.translate("")
+    lamps.diverge(change_and_translate, lambda: lamps.change("evry", "every"), "rebase back", english="other")
+
+    lamps.accept(SENTENCE)
+
+    assert lamps.published is None
+
+
+@pytest.mark.ci_cases(way=["merge"])
+@pytest.mark.parametrize("way", ["merge", "merge back", "squash"])
+def test_two_edits_that_end_in_one_text_are_not_the_edit_of_either_author(lamps, way):
+    def change_translate_and_change_back():
+        lamps.change("evry", "no")
+        lamps.translate(NEVER)
+        lamps.change("no minute", "every minute")
+
+    lamps.translate("")
+    lamps.diverge(lambda: lamps.change("evry", "every"), change_translate_and_change_back, way)
+
+    assert "may predate the last edit" in lamps.accept(SENTENCE)
+    assert (lamps.published, lamps.entry.msgstr) == (None, NEVER)
 
 
 @choose_ways(5)

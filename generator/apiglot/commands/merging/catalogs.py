@@ -26,7 +26,7 @@ from apiglot.files.plan import read_files, read_tree, relative_path
 from apiglot.i18n.catalogs.folder import Catalogs, Layout, restore_authors
 from apiglot.i18n.catalogs.round_trips import restore_review_states
 from apiglot.i18n.extraction.texts import ARCHIVE, OWN_PAGES
-from apiglot.i18n.merging.last_edits import FROM_ONE_BRANCH
+from apiglot.i18n.merging.last_edits import FROM_ONE_BRANCH, is_reached_by_two_edits
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import format_entry, format_po, read_po, read_po_with_duplicates
 from apiglot.i18n.po.stored_entries import interpret_entry, prepare_entries
@@ -143,7 +143,10 @@ def _merge_pot(conflict: Conflict) -> bytes:
         has_new_path = not set(merged.references).issubset(list_paths(base, entry))
         return merged.with_notes(FROM_ONE_BRANCH) if has_new_path else merged
 
-    return format_po(merge_versions(base, ours, theirs).mapped(merge_paths)).encode()
+    def merge_last_edit(entry: PoEntry) -> PoEntry:
+        return replace(entry, previous="") if is_reached_by_two_edits(entry.key, base, ours, theirs) else entry
+
+    return format_po(merge_versions(base, ours, theirs).mapped(merge_paths).mapped(merge_last_edit)).encode()
 
 
 class _LocaleMerge:

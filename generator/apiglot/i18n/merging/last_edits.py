@@ -40,6 +40,21 @@ def find_merged_messages(old: Iterable[PoEntry], messages: Iterable[Message]) ->
     return {message.key for message in messages if not merged_places.isdisjoint(list_places([message]))}
 
 
+def is_reached_by_two_edits(key: MessageKey, base: Catalog, ours: Catalog, theirs: Catalog) -> bool:
+    """Return whether both sides of a POT file's conflict have added a message, in place of different texts.
+
+    One writer corrects "evry" to "every", and another changes "no" to "every". The first cannot vouch for "no".
+    """
+    if key in base.by_key or key not in ours.by_key or key not in theirs.by_key:
+        return False
+    our_text, their_text = ours.by_key[key].previous, theirs.by_key[key].previous
+    if our_text and their_text:
+        return our_text != their_text
+    # A side without outdated translations records no text. It may have made the same edit, if that is one of the base.
+    recorded = our_text or their_text
+    return bool(recorded) and all(msgid != recorded for _, msgid in base.by_key)
+
+
 def set_replaced_texts(pots: Iterable[Catalog], texts: Mapping[MessageKey, str]) -> tuple[Catalog, ...]:
     """Return POT files that record these replaced texts, and no others."""
 
