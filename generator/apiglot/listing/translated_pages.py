@@ -100,7 +100,16 @@ def match_pages(patterns: Sequence[str], src_uris: Iterable[str]) -> set[str]:
         return set()
     from pathspec import GitIgnoreSpec  # noqa: PLC0415 - slow to load
 
-    return set(GitIgnoreSpec.from_lines(patterns).match_files(filter(is_page, src_uris)))
+    selected = set(GitIgnoreSpec.from_lines(patterns).match_files(filter(is_page, src_uris)))
+    # As in git, `*.md` outranks a later `!internal/`, which names only a folder. Those pages would reach translators.
+    excluded: set[str] = set()
+    for pattern in patterns:
+        matched = GitIgnoreSpec.from_lines([pattern.removeprefix("!")]).match_files(selected)
+        if pattern.startswith("!"):
+            excluded.update(matched)
+        else:
+            excluded.difference_update(matched)
+    return selected - excluded
 
 
 def list_written_pages(folder: Folder) -> dict[str, bytes]:

@@ -102,8 +102,8 @@ _ROW = re.compile(r"\|.*\|", re.DOTALL)
 _NOT_SHOWN = re.compile(
     r"<!--.*?-->|<(script|style|pre|code|svg)\b.*?</\1>|<[^<>]*>|\{%.*?%\}", re.DOTALL | re.IGNORECASE
 )
-_TOOLTIP = re.compile(r"""\]\([^\s()]+ +(["'])(?P<text>[^()\n]*)\1 *\)""")
-"""The end of `![A lamp](lamp.png "The wiring")`."""
+_TOOLTIP = re.compile(r"""(?:\[(?=!))?!?\[[^\[\]]*\]\([^\s()]+ +(["'])(?P<text>[^()\n]*)\1 *\)""")
+"""`![A lamp](lamp.png "The wiring")`, or the start of a link around it."""
 
 
 class Cell(NamedTuple):
@@ -246,10 +246,10 @@ class _BlockFinder:
                 block = self._create_block(text.strip(), tag, start, self._position)
             if block:
                 yield block
-                if tooltip := self._create_tooltip(block):
-                    yield tooltip
             else:
                 self._note_unlisted(_PARTS.fullmatch(text.strip())["text"], start)  # type: ignore[index]
+            if span and (tooltip := self._create_tooltip(block, *span)):
+                yield tooltip
             if html_number:
                 html = str(self._parser.htmlStash.rawHtmlBlocks[int(html_number)])
                 self._note_unlisted(html, self._position)
@@ -303,8 +303,12 @@ class _BlockFinder:
             return self._place(alone["text"], "image" if alone["image"] else "link", placed_alone.span("text"))
         return self._place(parts["text"], _KINDS.get(tag, "paragraph"), placed.span("text"))
 
-    def _create_tooltip(self, block: PageBlock) -> PageBlock | None:
-        match = _TOOLTIP.match(self._page, block.end) if block.kind in {"image", "link"} else None
+    def _create_tooltip(self, block: PageBlock | None, start: int, end: int) -> PageBlock | None:
+        """Return the tooltip of a lone link or image, even one without words. Any other is part of its block."""
+        if block is None:
+            match = _TOOLTIP.match(self._page, start, end)
+        else:
+            match = _TOOLTIP.search(self._page, start, end) if block.kind in {"image", "link"} else None
         return self._place(match["text"], "tooltip", match.span("text")) if match else None
 
     def _place(self, text: str, kind: BlockKind, span: tuple[int, int], attributes: str = "") -> PageBlock | None:

@@ -16,7 +16,7 @@ CODE_SPAN = r"(?P<code>(?<![`\\])(?P<ticks>`+)(?!`).+?(?<!`)(?P=ticks)(?!`))"
 _LINE_BREAK = re.compile(r"[ \t]*\n[ \t]*")
 _COMMENT = re.compile(rf"{CODE_SPAN}|<!--.*?-->")
 _SPACES = re.compile(rf"{CODE_SPAN}|[ \t]{{2,}}|\t")
-_STATEMENT = re.compile(rf"{CODE_SPAN}|\{{%|\{{#(?:\s|[^{{}}]*#\}})")
+_STATEMENT = re.compile(rf"{CODE_SPAN}|\{{%|\{{#(?:\s|.*#\}})")
 """The start of `{% if beta %}`, `{# a note #}` or `{#TODO#}`."""
 _CONTINUES_STATEMENT = re.compile(r"(?:(?!\{%).)*\{%[-+]?\s*(?:end|else|elif)")
 """Matches a text whose first statement is like `{% endif %}`."""

@@ -18,8 +18,10 @@ from apiglot.i18n.po.entries import (
     IN_CONDITION,
     MAY_BE_NAME,
     PAGE_TEXT,
+    WRITERS_CONTEXT,
     MessageKey,
     format_page_context,
+    make_sentence_context,
     split_page_context,
 )
 from apiglot.text.page_msgids import create_label, create_msgid, is_name
@@ -28,10 +30,13 @@ if TYPE_CHECKING:
     from apiglot.text.page_blocks import PageBlock
 
 NAV_SECTIONS = "nav_sections"
-_CONDITION_TAG = re.compile(r"\{%[-+]?\s*(?P<end>end)?if\b")
-"""The start of `{% if beta %}` or `{%- endif %}`."""
+_CONDITION_TAG = re.compile(
+    r"\{%[-+]?\s*(?:(?P<start>if)|(?P<end>endif))\b"  # The start of `{% if beta %}` or `{%- endif %}`.
+    r"|\{%[-+]?\s*raw\b.*?\{%[-+]?\s*endraw\b|\{#.*?#\}",  # A sample or a comment, whose tags have no effect.
+    re.DOTALL,
+)
 _CONTEXT = re.compile(r"<!--\s*context:(?P<text>.*?)-->")
-"""`<!-- context: of a map -->`, with which a writer gives one use of a short text its own entry."""
+"""`<!-- context: of a map -->`, with which a writer gives one use of a text its own entry."""
 
 
 class PageText(NamedTuple):
@@ -77,13 +82,14 @@ def list_page_keys(src_uri: str, meta: Mapping[str, Any], blocks: Iterable[PageB
     for block in blocks:
         place = _describe_block(block)
         if context := _CONTEXT.search("".join(block.comments)):
-            place += f", context “{create_label(context['text'])}”"
+            place += f", {WRITERS_CONTEXT}{create_label(context['text'])}”"
         keys.append((PAGE_TEXT, block.msgid) if block.is_implicit else _create_key(src_uri, place, block.msgid))
     return keys
 
 
 def _create_key(src_uri: str, place: str, msgid: str) -> MessageKey:
-    return format_page_context(src_uri, "" if is_sentence(msgid) else place), msgid
+    context = format_page_context(src_uri, place)
+    return make_sentence_context(context) if is_sentence(msgid) else context, msgid
 
 
 def _describe_meta_text(name: str) -> str:
@@ -102,9 +108,9 @@ def _find_conditions(markdown: str) -> list[range]:
     """Return the span from each `{% if %}` to its `{% endif %}`. mkdocs-macros reads these tags even in code."""
     starts, spans = [], []
     for tag in _CONDITION_TAG.finditer(markdown):
-        if not tag["end"]:
+        if tag["start"]:
             starts.append(tag.start())
-        elif starts:
+        elif tag["end"] and starts:
             spans.append(range(starts.pop(), tag.start()))
     return spans
 
@@ -167,10 +173,11 @@ def create_page_messages(pages: Iterable[SplitPage]) -> list[Message]:
 
 
 def _write_comment(key: MessageKey, uses: Sequence[tuple[SplitPage, PageText]]) -> str:
-    page, text = uses[0]
+    # A model gets the comment of a text that is public anywhere, so it must not name a row that a condition hides.
+    page, text = min(uses, key=lambda use: use[1].is_conditional)
     lines = [f"{page.file}, {text.place}"]
     if is_optional(key):
         lines.append(MAY_BE_NAME)
-    if all(text.is_conditional for _, text in uses):
+    if text.is_conditional:
         lines.append(IN_CONDITION)
     return "\n".join(lines)

@@ -12,7 +12,7 @@ from urllib.parse import quote
 
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.page_places import number_page_texts
-from apiglot.i18n.extraction.texts import UI, TextPath, parse_reference
+from apiglot.i18n.extraction.texts import OWN_PAGES, UI, TextPath, parse_reference
 from apiglot.i18n.po.entries import MAY_BE_NAME, NAV_TITLE, OVERRIDE, Catalog, MessageKey, is_page_text, is_site_text
 
 _TAG = re.compile(r"<[A-Za-z/!][^<>]*>")
@@ -85,9 +85,12 @@ def iter_recorded_site_texts(
     pots: Iterable[Catalog], catalogs: Iterable[Catalog], domain: str = UI
 ) -> Iterator[Message]:
     """Yield the messages that the last update found in a domain, each for the locales whose PO file lists it."""
-    ui_catalogs = [catalog for catalog in catalogs if catalog.domain == domain]
-    ui_pot = next((pot for pot in pots if pot.domain == domain), Catalog(domain=domain))
-    for entry in number_page_texts(ui_pot.by_key.values()):
+    files = [catalog for catalog in catalogs if catalog.domain == domain]
+    recorded = next((pot.by_key for pot in pots if pot.domain == domain), {})
+    if not recorded and domain == OWN_PAGES:
+        # A repository can ignore `*.pot`. A build publishes the PO files anyway, so it must check and count them too.
+        recorded = {key: entry for file in files for key, entry in file.by_key.items()}
+    for entry in number_page_texts(recorded.values()):
         key = entry.key
         if (is_site_text(key) or is_page_text(key)) and entry.references:
             paths = tuple(map(parse_reference, entry.references))
@@ -100,7 +103,7 @@ def iter_recorded_site_texts(
                 paths=paths,
                 file=quote(paths[0].owner) if paths[0].block else entry.references[0],
                 flags=entry.flags,
-                locales=tuple(catalog.locale for catalog in ui_catalogs if key in catalog.by_key),
+                locales=tuple(file.locale for file in files if key in file.by_key),
                 is_optional=MAY_BE_NAME in entry.comment,
                 is_counted=False,
             )

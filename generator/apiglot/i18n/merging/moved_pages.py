@@ -23,7 +23,15 @@ from apiglot.i18n.merging.addresses import has_own_address
 from apiglot.i18n.merging.cosmetic import carry_translation, fold_wording
 from apiglot.i18n.merging.prefilled import has_own_text
 from apiglot.i18n.merging.provenance import carry_provenance
-from apiglot.i18n.po.entries import PAGE_TEXT, Catalog, MessageKey, PoEntry, is_page_text, split_page_context
+from apiglot.i18n.po.entries import (
+    PAGE_TEXT,
+    Catalog,
+    MessageKey,
+    PoEntry,
+    is_page_text,
+    make_sentence_context,
+    split_page_context,
+)
 
 _RENAMED_SHARE = 2 / 3
 """A renamed page keeps more than this of its texts."""
@@ -48,7 +56,7 @@ class Moves(NamedTuple):
         page, _ = split_page_context(context)
         target, msgid = self.texts.get((page, msgid)) or (self.pages.get(page, page), msgid)
         # With a full stop, a short text loses its place.
-        suffix = "" if is_sentence(msgid) and msgid != key[1] else context.removeprefix(page)
+        suffix = (make_sentence_context(context) if is_sentence(msgid) else context).removeprefix(page)
         return split_page_context(target)[0] + suffix, msgid
 
     def apply(self, catalog: Catalog) -> Catalog:

@@ -79,12 +79,9 @@ def _replace_checksums(text: str, old: PoEntry, new: PoEntry) -> str:
 
 
 def list_upgraded_keys(pots: Iterable[Catalog]) -> set[MessageKey]:
-    """Return the texts of pages that format 12 has recorded. A reference of format 11 ends with a number."""
-    keys = set()
-    for pot in pots:
-        if pot.domain == OWN_PAGES:
-            keys.update(key for key, entry in pot.by_key.items() if ":" not in "".join(entry.references))
-    return keys
+    """Return the sentences of pages that format 12 has recorded. A reference of format 11 ends with a number."""
+    entries = [entry for pot in pots if pot.domain == OWN_PAGES for entry in pot.entries]
+    return {entry.key for entry in entries if ":" not in "".join(entry.references) and is_sentence(entry.msgid)}
 
 
 def migrate_page_texts(
