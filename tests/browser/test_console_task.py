@@ -12,7 +12,7 @@ from playwright.sync_api import expect
 from tests.browser.chromium import serving
 from tests.browser.console import REFUSED, Form, StandIn, standing_in, visiting
 from tests.browser.rest_controls import PHONE
-from tests.compat.archives import read_folder
+from tests.compat.archives import NEWEST, read_folder
 from tests.rest.bodies import FILE, FORM, STRING, requiring
 from tests.rest.downloads import create_project
 from tests.rest.pages import OK, describe_api, json_body
@@ -409,7 +409,7 @@ def test_the_form_needs_no_function_that_safari_16_lacks(tab, open_form):
 @pytest.mark.ci_cases(name=["form.js"])
 @pytest.mark.parametrize("name", ["fields.js", "form.js", "request.js", "response.js", "rows.js"])
 def test_a_copy_of_a_released_script_works_with_the_others(tab, open_form, name):
-    script = read_folder("0.24.0/templates/theme/assets/console")[name]
+    script = read_folder(f"{NEWEST}/templates/theme/assets/console")[name]
     tab.page.route(f"**/console/{name}", lambda route: route.fulfill(body=script, content_type="text/javascript"))
     form = open_form("Add a user")
     assert form.send() == f"{REFUSED}. Fill in: Access Token"

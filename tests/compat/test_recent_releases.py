@@ -1,4 +1,4 @@
-"""Each thing that a release since 0.11.0 first stored keeps its meaning, and an upgrade disturbs no open work."""
+"""Each thing that 0.11.0 to 0.24.0 first stored keeps its meaning, and an upgrade disturbs no open work."""
 
 import json
 from functools import partial

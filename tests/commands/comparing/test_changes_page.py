@@ -9,7 +9,7 @@ import yaml
 from apiglot.project import Project
 
 from tests.commands.privacy.projects import configure
-from tests.compat.archives import read_file
+from tests.compat.archives import NEWEST, read_file
 from tests.support.command_line import run_apiglot
 from tests.support.site_texts import edit, translate
 from tests.support.small_sources import write
@@ -198,7 +198,7 @@ def test_the_heading_of_an_inline_type_leaves_its_anchor_in_every_output(top, is
 
     record(top, api("id"), api("id", "note"))
     for template in ("parts/release.md.j2", "formats/shared.md.j2") if is_copied else ():
-        write(top, {f"templates/{template}": read_file(f"0.24.0/templates/{template}")})
+        write(top, {f"templates/{template}": read_file(f"{NEWEST}/templates/{template}")})
     pages = [read_page(top, "en")]
     for form in ("markdown", "hugo"):
         run_apiglot("generate", "--format", form, "--output", form + "/{locale}")
