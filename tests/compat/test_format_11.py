@@ -207,6 +207,15 @@ def test_the_correction_of_a_restored_paragraph_outlives_the_return_of_its_engli
     assert list_states(reverted, CORRECTED_PARAGRAPH)
 
 
+def test_before_the_first_sync_check_only_asks_for_it(frozen, tmp_path):
+    project = shutil.copytree(frozen, tmp_path / "project")
+
+    findings = json.loads(run(project, "check --format json"))["findings"]
+
+    about_catalogs = [finding for finding in findings if finding["file"].startswith("locales/")]
+    assert {finding["check"] for finding in about_catalogs} == {"catalog-stale", "message-untranslated"}
+
+
 def test_the_pull_request_that_only_upgrades_passes(tmp_path):
     project = unpack(FROZEN, tmp_path / "project")
     git(project, "init", "-qb", "main")

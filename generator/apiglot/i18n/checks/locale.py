@@ -31,6 +31,7 @@ from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.extraction.urls import URL
 from apiglot.i18n.languages.grammar import MODIFIERS
 from apiglot.i18n.languages.source_language import reword_for_source
+from apiglot.i18n.migrations.page_keys import EarlierEntries
 from apiglot.i18n.po.entries import (
     MAY_BE_NAME,
     MAYBE_OUTDATED,
@@ -359,8 +360,14 @@ def _check_msgids(entries: list[CatalogEntry], context: CheckContext) -> Iterato
     if not context.paths:
         return
     present = {entry.key for _, entry in entries}
-    absent_msgids = [msgid for msgctxt, msgid in context.paths if (msgctxt, msgid) not in present]
+    absent = [key for key in context.paths if key not in present]
+    absent_msgids = [msgid for _, msgid in absent]
+    # Until the first `sync` after an upgrade, a page's texts have their keys of format 11.
+    earlier = EarlierEntries(entry for _, entry in entries)
+    in_use = {old.key for key in absent for old in earlier.list_for(key)}
     for catalog, entry in entries:
+        if entry.key in in_use:
+            continue
         # An edited msgid no longer has its checksum, which makes the entry fuzzy.
         if (entry.is_published or entry.has_note(MAYBE_OUTDATED)) and entry.key not in context.paths:
             similar = find_similar_name(entry.msgid, absent_msgids)
