@@ -15,6 +15,7 @@ BLOCKS = {
     "other": "Nobody signs for anything.",
     "both": "Standard parcels arrive within a week. Letters take longer to sort.",
     "letters": "Letters take longer to sort.",
+    "grown": "Standard parcels arrive within a week of the day on which our courier collects them.",
 }
 
 
@@ -37,6 +38,7 @@ def pair(old, new):
         ("standard note express", "other note standard2", {"standard2": "standard", "other": None}),
         ("standard note express", "other note express2", {"other": "standard", "express2": "express"}),
         ("both", "standard letters", {"standard": "both", "letters": "both"}),
+        ("both", "grown letters", {"grown": "both", "letters": "both"}),
         ("standard letters", "both", {"both": "standard letters"}),
     ],
 )

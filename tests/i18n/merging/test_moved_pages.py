@@ -3,7 +3,8 @@
 import pytest
 from apiglot.i18n.extraction.page_texts import SplitPage, create_page_messages, list_page_texts
 from apiglot.i18n.merging.moved_pages import find_moves
-from apiglot.i18n.po.entries import is_page_text
+from apiglot.i18n.merging.predecessors import find_predecessors
+from apiglot.i18n.po.entries import Catalog, PoEntry, is_page_text
 
 CALL = "Call us for help."
 
@@ -63,3 +64,45 @@ def test_a_heading_that_all_pages_share_follows_each_renamed_page():
     moves = find_moves(extract_folder("old"), extract_folder("new"))
 
     assert {f"page: old/{n}.md": f"page: new/{n}.md" for n in range(30)} == moves.pages
+
+
+def translate(pages: dict[str, list[str]], translations: dict[str, str]):
+    """Return the entries of some pages, with one translation for all texts of each page."""
+    entries = []
+    for message in extract(pages):
+        msgstr = translations.get(message.file, "")
+        entries.append(PoEntry(msgctxt=message.msgctxt, msgid=message.msgid, msgstr=msgstr, references=(message.file,)))
+    return entries
+
+
+@pytest.mark.parametrize(
+    ("translations", "now", "origins"),
+    [
+        pytest.param({"a.md": "Eins"}, {"c.md": [CALL]}, ["a.md"], id="one has a translation"),
+        pytest.param({"b.md": "Eins"}, {"c.md": [CALL]}, ["b.md"], id="the other has one"),
+        pytest.param({"a.md": "Eins", "b.md": "Eins"}, {"c.md": [CALL]}, ["a.md"], id="both have the same"),
+        pytest.param({"a.md": "Eins", "b.md": "Zwei"}, {"c.md": [CALL]}, [], id="two translations"),
+        pytest.param({"a.md": "Eins", "b.md": "Zwei"}, {"c.md": [CALL, "Page b."]}, ["b.md"] * 2, id="more evidence"),
+        pytest.param({"a.md": "Eins"}, {"b.md": ["# B", CALL], "c.md": [CALL], "d.md": [CALL]}, [], id="two targets"),
+    ],
+)
+def test_a_translation_that_two_pages_claim_equally_does_not_move(translations, now, origins):
+    before = translate({"a.md": ["# A", CALL, "Page a."], "b.md": ["# B", CALL, "Page b."]}, translations)
+
+    moves = find_moves(before, extract({"a.md": ["# A"], "b.md": ["# B"]} | now))
+
+    assert [f"page: {name}" for name in origins] == [context for context, _ in moves.texts]
+
+
+def test_the_relinked_blocks_of_a_renamed_page_are_paired_within_that_page():
+    """A search through all pages would take quadratic time in a renamed folder."""
+    blocks = ["# Fees", *(f"It costs {number} coins." for number in range(6))]
+    old_links = ["See [the table](x/y/a.md).", "See [the table](z/a.md)."]
+    new_links = ["See [the table](../x/y/a.md).", "See [the table](../z/a.md)."]
+    pot = Catalog(domain="own_pages", entries=tuple(translate({"fees.md": blocks + old_links}, {})))
+    messages = extract({"b/fees.md": blocks + new_links})
+
+    moved = find_moves(pot.entries, messages).apply(pot)
+
+    assert {("b/fees.md",)} == {entry.references for entry in moved.entries}
+    assert old_links == [first.key[1] for first, *_ in find_predecessors(moved.entries, messages).values()]

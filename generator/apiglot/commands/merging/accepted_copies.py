@@ -16,7 +16,7 @@ from apiglot.i18n.merging.accepted_copies import is_corrected, make_link, take_b
 from apiglot.i18n.merging.addresses import mask_addresses
 from apiglot.i18n.merging.archive import add_to_archive
 from apiglot.i18n.merging.block_pairs import is_related
-from apiglot.i18n.merging.stale_po_files import identify_field
+from apiglot.i18n.merging.stale_po_files import identify_owner
 from apiglot.i18n.po.entries import Catalog, PoEntry, is_page_text
 from apiglot.i18n.po.three_way import describe_work
 
@@ -77,4 +77,4 @@ def _is_copy(entry: PoEntry, original: PoEntry, *, may_have_moved: bool = False)
     is_moved = may_have_moved and is_page_text(entry.key) and is_page_text(original.key)
     if entry.msgid == original.msgid or (entry.msgctxt != original.msgctxt and not is_moved):
         return False
-    return identify_field(entry.comment) == identify_field(original.comment) or is_related(entry.key, original.key)
+    return identify_owner(entry) == identify_owner(original) or is_related(entry.key, original.key)

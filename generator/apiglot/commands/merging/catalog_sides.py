@@ -3,10 +3,10 @@
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
+from apiglot.commands.merging.moved_blocks import follow_branch_moves
 from apiglot.errors import CatalogError
 from apiglot.files.conflicts import Conflict, split_sides
 from apiglot.i18n.extraction.texts import OWN_PAGES
-from apiglot.i18n.merging.moved_pages import find_branch_moves
 from apiglot.i18n.migrations.page_keys import migrate_page_texts
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import read_po_with_duplicates
@@ -55,7 +55,7 @@ def align_pages(versions: Sequence[Catalog], elsewhere: Sequence[PoEntry]) -> Si
     """Give a block of a page one key in all three versions, so that a side's work on it follows the other's move."""
     for position in (1, 2):
         versions = _migrate_like(versions[position], versions, elsewhere)
-        versions = list(map(find_branch_moves(versions[0], versions[position], elsewhere).apply, versions))
+        versions = follow_branch_moves(versions, position, elsewhere)
         # A side may have renamed a page as well as upgraded it.
         versions = _migrate_like(versions[position], versions, elsewhere)
     return _join_duplicates(versions)

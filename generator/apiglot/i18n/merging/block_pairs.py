@@ -9,7 +9,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from difflib import SequenceMatcher
 from typing import NamedTuple
 
-from apiglot.i18n.po.entries import MessageKey
+from apiglot.i18n.merging.addresses import mask_addresses
+from apiglot.i18n.po.entries import MessageKey, is_page_text
 
 _WORD = re.compile(r"\w+")
 _MIN_SHARED = 0.5
@@ -31,16 +32,27 @@ def is_related(one: MessageKey, other: MessageKey) -> bool:
 
 def find_closest(new: Iterable[MessageKey], old: Iterable[MessageKey]) -> Iterator[tuple[MessageKey, MessageKey]]:
     """Pair each new message with the most similar old one, if they have most of their words in common."""
-    old_words = {key: collect_words(key) for key in old}
+    old_words = {key: (collect_words(key), _collect_shown_words(key)) for key in old}
     for key in new:
-        words = collect_words(key)
+        words, shown_words = collect_words(key), _collect_shown_words(key)
         likeness = {}
-        for old_key, other_words in old_words.items():
-            # The Jaccard similarity: shared words divided by all words.
-            likeness[old_key] = len(words & other_words) / max(len(words | other_words), 1)
+        for old_key, (other_words, other_shown_words) in old_words.items():
+            exact = _measure_jaccard(words, other_words)
+            likeness[old_key] = max(exact, _measure_jaccard(shown_words, other_shown_words)), exact
         closest = max(likeness, key=likeness.__getitem__, default=None)
-        if closest and likeness[closest] >= _MIN_SHARED:
+        if closest and likeness[closest][0] >= _MIN_SHARED:
             yield key, closest
+
+
+def _collect_shown_words(key: MessageKey) -> frozenset[str]:
+    """Return the words of a page's block without its addresses, since those change when it moves to another folder."""
+    context, msgid = key
+    return collect_words((context, mask_addresses(msgid))) if is_page_text(key) else frozenset()
+
+
+def _measure_jaccard(words: frozenset[str], other_words: frozenset[str]) -> float:
+    """Return the number of shared words, divided by that of all words."""
+    return len(words & other_words) / max(len(words | other_words), 1)
 
 
 def pair_blocks(
