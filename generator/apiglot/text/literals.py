@@ -18,8 +18,11 @@ Kind = Literal["code", "url", "uri", "fence", "other"]
 """A `url` has the scheme http or https, and a `uri` any other. `other` is a match of the caller's own pattern."""
 
 _CODE_SPAN = re.compile(r"(?<!`)(`+)(?!`).{1,1000}?(?<!`)\1(?!`)", re.DOTALL)
+_SPAN_IN_LINE = r"(?P<ticks>`++)[^\n]+?(?<!`)(?P=ticks)(?!`)"
+CODE_SPAN = rf"(?P<code>(?<![`\\]){_SPAN_IN_LINE})"
+"""Inline code in a block of a hand-written page, as the first alternative of a pattern that must leave it alone."""
 # A page also has backslash escapes. They are matched so that an escaped backtick opens nothing.
-_PAGE_CODE_SPAN = re.compile(r"\\.|(?P<span_fence>`++)[^\n]+?(?<!`)(?P=span_fence)(?!`)|`+")
+_PAGE_CODE_SPAN = re.compile(rf"\\.|{_SPAN_IN_LINE}|`+")
 # A block without its closing fence matches too, so that its lines are read only once.
 _FENCED_BLOCK = re.compile(
     r"^(?P<margin>[ \t>]*+)(?P<fence>`{3,}+(?!.*`)|~{3,}+).*"
@@ -106,7 +109,7 @@ def find_page_code(page: str) -> list[LiteralText]:
     """Return the fenced blocks and the code spans of a Markdown page in reading order."""
     blocks = find_fenced_blocks(page)
     matches = _PAGE_CODE_SPAN.finditer(mask_literals(page, blocks))
-    spans = [LiteralText("code", match.start(), match[0]) for match in matches if match["span_fence"]]
+    spans = [LiteralText("code", match.start(), match[0]) for match in matches if match["ticks"]]
     return sorted((*blocks, *spans), key=lambda literal: literal.start)
 
 

@@ -9,7 +9,7 @@ sentence is never found in a sample of itself. page_msgids.py turns the text of 
 
 import re
 from collections.abc import Iterator
-from functools import cache
+from functools import cache, lru_cache
 from html import unescape
 from typing import Literal, NamedTuple
 from xml.etree.ElementTree import Element
@@ -100,8 +100,9 @@ _ALONE = re.compile(
 _ROW = re.compile(r"\|.*\|", re.DOTALL)
 """Rows that a line such as `{% if beta -%}` has cut off from their table."""
 _NOT_SHOWN = re.compile(
-    r"<!--.*?-->|<(script|style|pre|code|svg)\b.*?</\1>|<[^<>]*>|\{%.*?%\}", re.DOTALL | re.IGNORECASE
+    r"<!--.*?-->|<(script|style|pre|code|svg)\b.*?</\1>|<[^<>]*>|\{%.*?%\}|\A\s*\[[ xX]\]", re.DOTALL | re.IGNORECASE
 )
+"""What has letters but is no prose: a comment, a script, code, a tag, a statement, or the box of a task."""
 _TOOLTIP = re.compile(r"""(?:\[(?=!))?!?\[[^\[\]]*\]\([^\s()]+ +(["'])(?P<text>[^()\n]*)\1 *\)""")
 """`![A lamp](lamp.png "The wiring")`, or the start of a link around it."""
 
@@ -168,8 +169,12 @@ def find_page_blocks(markdown: str) -> list[PageBlock]:
     return find_page_parts(markdown).blocks
 
 
+@lru_cache(maxsize=2048)
 def find_page_parts(markdown: str) -> PageParts:
-    """Return the blocks with the headings, all of which decide the anchor of a repeated heading."""
+    """Return the blocks with the headings, all of which decide the anchor of a repeated heading.
+
+    The result is shared, since each language of a build asks for it.
+    """
     finder = _BlockFinder(markdown)
     blocks = sorted(finder.find_blocks(), key=lambda block: block.start)
     return PageParts(blocks, finder.headings, sorted(finder.unlisted))
@@ -247,7 +252,7 @@ class _BlockFinder:
             if block:
                 yield block
             else:
-                self._note_unlisted(_PARTS.fullmatch(text.strip())["text"], start)  # type: ignore[index]
+                self._note_unlisted(text, start)
             if span and (tooltip := self._create_tooltip(block, *span)):
                 yield tooltip
             if html_number:

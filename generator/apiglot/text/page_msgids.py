@@ -8,11 +8,11 @@ import re
 from collections.abc import Mapping
 from functools import lru_cache
 
+from apiglot.text.literals import CODE_SPAN
+
 LinkDefinitions = Mapping[str, tuple[str, str | None]]
 """The URL and title of each `[fees]: fees.md` of a page, by its name in lower case."""
 
-CODE_SPAN = r"(?P<code>(?<![`\\])(?P<ticks>`+)(?!`).+?(?<!`)(?P=ticks)(?!`))"
-"""The first alternative of each pattern that must leave inline code alone."""
 _LINE_BREAK = re.compile(r"[ \t]*\n[ \t]*")
 _COMMENT = re.compile(rf"{CODE_SPAN}|<!--.*?-->")
 _SPACES = re.compile(rf"{CODE_SPAN}|[ \t]{{2,}}|\t")

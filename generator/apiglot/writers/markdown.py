@@ -35,6 +35,7 @@ from apiglot.text.blocks import (
 )
 from apiglot.text.inline import Span, parse_spans, plain_text
 from apiglot.text.lines import normalize_text
+from apiglot.text.translated.emphasis import reads_stars
 from apiglot.text.translated.punctuation import ENGLISH_PUNCTUATION, Punctuation
 from apiglot.writers.deferred_links import DeferredLink
 
@@ -356,9 +357,7 @@ def _emphasize(markup: str, kind: str, before: str, after: str) -> str:
 
     CommonMark ignores a mark between punctuation and a letter, as in `**警告：**Archive`. There, tags take its place.
     """  # noqa: RUF002
-    opens = markup[:1].isalnum() or not before[-1:].isalnum()
-    closes = markup[-1:].isalnum() or not after[:1].isalnum()
-    if opens and closes and not before.endswith("*"):
+    if reads_stars(before, markup, after) and not before.endswith("*"):
         return f"**{markup}**" if kind == "strong" else f"*{markup}*"
     return f"<strong>{markup}</strong>" if kind == "strong" else f"<em>{markup}</em>"
 

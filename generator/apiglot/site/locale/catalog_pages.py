@@ -15,7 +15,6 @@ from markdown import Markdown
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.plugins import get_plugin_logger
 from mkdocs.structure.pages import Page
-from msgspec.structs import replace
 
 from apiglot.config import PSEUDO_LOCALE, ConfigFile
 from apiglot.document import phrases
@@ -37,8 +36,8 @@ from apiglot.text.page_blocks import Heading, PageBlock, find_page_parts
 from apiglot.text.translated.direction import is_right_to_left
 from apiglot.text.translated.page_marks import mark_draft, mark_language
 from apiglot.text.translated.page_markup import join_lines
-from apiglot.text.translated.page_rewriting import break_list_lines, escape_translation, rewrite_page
-from apiglot.text.translated.page_signs import may_have_macro
+from apiglot.text.translated.page_rewriting import format_translation, rewrite_page
+from apiglot.text.translated.page_signs import escape_title
 
 _log = get_plugin_logger("apiglot")
 _HEADING_ID = re.compile(r'^<h1\b[^>]* id="([^"]*)"|^<p>#', re.MULTILINE)
@@ -93,9 +92,6 @@ class CatalogPages:
             return markdown
 
         meta_texts = dict(zip(list_meta_texts(page.meta), texts, strict=False))
-        # mkdocs-macros also runs the title, with the site's own delimiters.
-        if (title := meta_texts.get("title")) and may_have_macro(join_lines(title.text), title.source):
-            meta_texts["title"] = replace(title, state="fallback")
         block_texts = list(zip(blocks, texts[len(meta_texts) :], strict=True))
         translated_starts = {block.start for block, text in block_texts if self._is_translated(text)}
         anchors = self._find_anchors(markdown, headings)
@@ -113,7 +109,7 @@ class CatalogPages:
         changes = []
         for block, text in block_texts:
             if self._is_translated(text):
-                changes.append((block, break_list_lines(self._format_translation(block, text), block.read(markdown))))
+                changes.append((block, self._format_translation(block, text, markdown)))
             elif is_optional(text.key):
                 continue
             # A tag would hide a formula from an extension that looks for it at the start of a block.
@@ -127,6 +123,8 @@ class CatalogPages:
         for name, text in texts.items():
             if self._is_translated(text):
                 translated[name] = self._label_in_words(join_lines(text.text), text)
+        if "title" in translated:
+            translated["title"] = escape_title(translated["title"], texts["title"].source)
         if isinstance(sections := meta.get(NAV_SECTIONS), dict):
             renamed = {}
             for number, (title, pages) in enumerate(sections.items(), 1):
@@ -157,8 +155,8 @@ class CatalogPages:
             return "title" in meta_texts and self._is_translated(meta_texts["title"])
         return any(heading.level == 1 and heading.start in translated for heading in first_heading)
 
-    def _format_translation(self, block: PageBlock, text: Localized) -> str:
-        markdown = escape_translation(text.text, block.msgid, block.kind)
+    def _format_translation(self, block: PageBlock, text: Localized, page: str) -> str:
+        markdown = format_translation(text.text, block, page)
         if text.state == "draft" and block.kind in _WITH_BADGE:
             return mark_draft(markdown, escape(self._draft_label))
         return self._label_in_words(markdown, text)

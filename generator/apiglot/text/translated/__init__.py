@@ -9,7 +9,8 @@
     inserting.py    keeps a translation from adding markup to a document, with escaping.py and rendered_markup.py
 
 page_rewriting.py writes translations into a hand-written page. page_markup.py keeps them from adding markup there, and
-page_marks.py marks the blocks that are untranslated or drafts. page_signs.py escapes a translation's other signs.
+page_marks.py marks the blocks that are untranslated or drafts. page_signs.py escapes a translation's other signs,
+apart from those that source_tokens.py finds in the source text.
 
 heading_links.py makes links follow translated headings, by the rules in heading_slugs.py.
 

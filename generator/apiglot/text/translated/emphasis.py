@@ -13,6 +13,7 @@ from collections import Counter
 from collections.abc import Iterator
 
 from apiglot.text.inline import MASK, iter_nested_spans, mask_code_and_urls, show_prose
+from apiglot.text.literals import find_page_code, mask_literals
 from apiglot.text.sentinels import make_closing, make_literal, make_opening
 from apiglot.text.urls import UNSPACED
 
@@ -134,6 +135,31 @@ def spell_touching_emphasis(translation: str, source: str) -> str:
             characters[start : start + len(mark)] = [opening, *padding]
             characters[end - len(mark) : end] = [closing, *padding]
     return "".join(characters)
+
+
+def restore_touching_stars(page: str) -> str:
+    """Undo `spell_touching_emphasis` in a page's Markdown copy, wherever CommonMark reads stars: `*램프*의`."""
+    if "<em>" not in page and "<strong>" not in page:
+        return page
+    characters = list(page)
+    prose = mask_literals(page, find_page_code(page))
+    for width, (opening, closing) in sorted(_TAGS.items(), reverse=True):
+        for pair in re.finditer(rf"{opening}(?P<words>(?:(?!</?(?:em|strong)>)[^*\n])+){closing}", prose):
+            start, end = pair.span()
+            before, after = prose[start - 1 : start], prose[end : end + 1]
+            # Stars beside other emphasis could pair with its marks.
+            is_alone = before not in {"*", ">"} and after not in {"*", "<"}
+            if is_alone and re.search(_UNSPACED_LETTER, before + after) and reads_stars(before, pair["words"], after):
+                characters[start : pair.start("words")] = ["*" * width, *[""] * (len(opening) - 1)]
+                characters[pair.end("words") : end] = ["*" * width, *[""] * (len(closing) - 1)]
+    return "".join(characters)
+
+
+def reads_stars(before: str, markup: str, after: str) -> bool:
+    """Return whether CommonMark reads stars around some markup. It ignores one between punctuation and a letter."""
+    opens = markup[:1].isalnum() or not before[-1:].isalnum()
+    closes = markup[-1:].isalnum() or not after[:1].isalnum()
+    return opens and closes
 
 
 def settle_unspaced_bold(source: str) -> str:

@@ -2,6 +2,9 @@
 
 import re
 
+from apiglot.text.literals import CODE_SPAN
+from apiglot.text.translated.emphasis import restore_touching_stars
+
 LIST_MARKER = re.compile(r"((?:\A|\n[ \t>]*)(?:\d+|[A-Za-z#]|[ivxlcdm]+|[IVXLCDM]+)[.)][ \t]+)")
 """`a. ` or `1) ` at the start of a line. With pymdownx.fancylists it starts a list item, and otherwise it is text."""
 
@@ -23,5 +26,6 @@ def remove_marks(markdown: str) -> str:
     """Return a translated page for its Markdown copy: without marks of language, and with drafts labelled as text."""
     # The text of a block can have several lines, and spans of its own.
     span = r"<span\b[^<>]*>(?:(?!</?span\b).)*</span>"
-    mark = rf'<span lang="[\w-]+" dir="(?:ltr|rtl)"(?: class="english")?>((?:`[^`\n]*`|{span}|.|\n)*?)</span>'
-    return re.sub(r'<em class="draft">([^<>]*)</em>', r"*(\1)*", re.sub(mark, r"\1", markdown))
+    mark = rf'<span lang="[\w-]+" dir="(?:ltr|rtl)"(?: class="english")?>(?P<text>(?>{CODE_SPAN}|{span}|.|\n)*?)</span>'
+    markdown = re.sub(mark, r"\g<text>", markdown)
+    return restore_touching_stars(re.sub(r'<em class="draft">([^<>]*)</em>', r"*(\1)*", markdown))

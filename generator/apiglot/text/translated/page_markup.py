@@ -11,13 +11,15 @@ import re
 from collections import Counter
 from typing import NamedTuple
 
-from apiglot.text.page_msgids import CODE_SPAN
+from apiglot.text.literals import CODE_SPAN
 
-_MAY_HAVE_MARKUP = re.compile(r"[][{}<]")
+_MAY_HAVE_MARKUP = re.compile(r"[][{}<%]")
 _CONTROL = re.compile(r"[\x00-\x08\x0e-\x1b\x7f-\x84\x86-\x9f\u2063]")
 """Python-Markdown deletes U+0002 and U+0003, and plugin_markdown.py U+2063. That would join `<` and `script>`."""
 _DIRECTIVE = re.compile(r"\{\{.*?\}\}|\{[{%#!*]|[%#]\}|8<")
 """What mkdocs-macros and the extensions for includes read before Markdown does, and so also inside code."""
+_STATEMENT = re.compile(r"[\[<(]%.*?%[\]>)]")
+"""`[% if beta %]`, with other delimiters for mkdocs-macros. Without it, the page would fail or show hidden text."""
 TOKEN = re.compile(
     r"(?=[][\\`{!<])(?:"  # This spares trying each alternative at each letter.
     r"(?P<escape>\\[\\`*_{}\[\]()>#+.!|-])"
@@ -61,9 +63,17 @@ def join_lines(translation: str) -> str:
 
 def find_markup_difference(translation: str, msgid: str) -> str:
     """Return why a page cannot show a translation, such as `has “<b>”, which the source text lacks`, or ""."""
-    if not _MAY_HAVE_MARKUP.search(translation + msgid):
-        return ""
     text = join_lines(translation)
+    if not text:
+        return "has no visible text"
+    if not _MAY_HAVE_MARKUP.search(text + msgid):
+        return ""
+    return _compare_markup(text, msgid)
+
+
+def _compare_markup(text: str, msgid: str) -> str:
+    if (statements := _STATEMENT.findall(msgid)) and statements != _STATEMENT.findall(text):
+        return f"does not have “{'”, “'.join(statements)}” as the source text does"
     directives, source_directives = _collect_directives(text), _collect_directives(msgid)
     markup, source = _read_markup(text), _read_markup(msgid)
 

@@ -6,11 +6,11 @@
 import re
 from collections.abc import Iterable, Mapping
 
-from apiglot.text.page_blocks import BlockKind, PageBlock
-from apiglot.text.page_msgids import CODE_SPAN
+from apiglot.text.literals import CODE_SPAN
+from apiglot.text.page_blocks import PageBlock
 from apiglot.text.translated.emphasis import spell_touching_emphasis
 from apiglot.text.translated.page_marks import LIST_MARKER
-from apiglot.text.translated.page_markup import find_markup_difference, join_lines
+from apiglot.text.translated.page_markup import join_lines
 from apiglot.text.translated.page_signs import escape_signs
 
 _BLOCK_START = re.compile(
@@ -33,22 +33,23 @@ _FINAL_HASH = re.compile(r"(?<!\\)#\Z")
 """The end of `Client für C#`, which would be the closing mark of a heading."""
 _LOOSE_UNDERSCORE = re.compile(r"(?<![^\W_])_")
 """Finds one in `the-__init__-method`, where Markdown would see emphasis before it reads the attribute list."""
+_HARD_BREAK = re.compile(r"(?<!\\)\\\n[ \t>]*")
+"""A backslash at the end of a line, which pymdownx.escapeall can read, with the margin of the next line."""
+_HARD_BREAK_OR_MARKER = re.compile(f"{_HARD_BREAK.pattern}|{LIST_MARKER.pattern}")
 _AFTER_HTML = re.compile(r"<!--.*--> *")
 """A comment that starts a line, and so is no part of the paragraph after it."""
 _HAS_ID = re.compile(r"[{: ](?:#|id=)")
 """The id in `{ #fees }` or `{: id=fees }`."""
 
 
-def prepare_translation(translation: str, msgid: str, kind: BlockKind) -> str:
-    """Return a translation as one line of Markdown, or "" if it adds a tag, link, attribute, macro or include."""
-    return "" if find_markup_difference(translation, msgid) else escape_translation(translation, msgid, kind)
-
-
-def escape_translation(translation: str, msgid: str, kind: BlockKind) -> str:
-    """Return a translation as one line of Markdown that stays inside its block."""
-    text = spell_touching_emphasis(join_lines(translation), msgid)
-    text = escape_signs(text, msgid, takes_attributes=kind in {"heading", "cell", "term"})
-    match kind:
+def format_translation(translation: str, block: PageBlock, markdown: str) -> str:
+    """Return the Markdown for a translation that page_markup.py accepts. It stays inside its block of the page."""
+    text = join_lines(translation)
+    if block.kind not in {"image", "tooltip"}:  # These become attributes, which would show a tag.
+        text = spell_touching_emphasis(text, block.msgid)
+    text = escape_signs(text, block.msgid, takes_attributes=block.kind in {"heading", "cell", "term"})
+    text = _keep_outer_space(text, block.msgid)
+    match block.kind:
         case "title" | "tab":
             return text  # No block can start inside its quotes.
         case "tooltip":
@@ -60,18 +61,41 @@ def escape_translation(translation: str, msgid: str, kind: BlockKind) -> str:
             text = _BAR.sub(_escape_sign, text)
         case "heading":
             text = _FINAL_HASH.sub("&#35;", text)
-    if LIST_MARKER.match(msgid) and LIST_MARKER.match(text):
-        return text  # The site decides whether `a. Plug it in` is a list, for both texts alike.
-    # A backslash does not escape all of these signs.
-    return _BLOCK_START.sub(lambda match: f"{match['macros']}{match['before']}&#{ord(match['sign'])};", text)
+    return _break_lines(text, block.read(markdown))
 
 
-def break_list_lines(text: str, written: str) -> str:
-    """Start a line at each `b. ` of a translation, if the source text is written as such a list."""
-    if LIST_MARKER.match(written):
-        for marker in LIST_MARKER.findall(written)[1:]:
-            text = text.replace(f" {marker.split()[-1]} ", marker, 1)
+def _keep_outer_space(text: str, msgid: str) -> str:
+    """Pad a translation that has moved `{{- name -}}` to an end, where it would remove the space between blocks."""
+    if text.startswith("{{-") and not msgid.startswith("{{-"):
+        text = f"&#32;{text}"
+    if text.endswith("-}}") and not msgid.endswith("-}}"):
+        text = f"{text}&#32;"
     return text
+
+
+def _break_lines(text: str, written: str) -> str:
+    """Restore the line breaks that the site may read in the source text, which a msgid has as spaces.
+
+    The site decides, for both texts alike, whether `a. Plug it in` is a list, and a final backslash a line break.
+    """
+    starts = [match[0] for match in _HARD_BREAK.finditer(written)]
+    result = ""
+    first_marker = LIST_MARKER.match(written)
+    if first_marker and text.startswith(f"{first_marker[0].strip()} "):
+        result, text = first_marker[0], text.removeprefix(first_marker[0].strip()).lstrip(" ")
+        starts = [match[0] for match in _HARD_BREAK_OR_MARKER.finditer(written, first_marker.end())]
+    for start in starts:
+        in_one_line = "\\ " if start.startswith("\\") else f" {start.split()[-1].lstrip('>')} "
+        line, found, rest = text.partition(in_one_line)
+        if found:
+            result += _escape_block_start(line) + start
+            text = rest.lstrip(" ")
+    return result + _escape_block_start(text)
+
+
+def _escape_block_start(line: str) -> str:
+    # A backslash does not escape all of these signs.
+    return _BLOCK_START.sub(lambda match: f"{match['macros']}{match['before']}&#{ord(match['sign'])};", line)
 
 
 def _escape_sign(match: re.Match[str]) -> str:
