@@ -1,24 +1,17 @@
 """Find the translations that `check` rejects and that would harm readers. Nothing publishes a locale that has one."""
 
-from msgspec.structs import replace
-
 from apiglot.commands.checking.settings import apply_check_settings
 from apiglot.diagnostics.finding import Finding
-from apiglot.diagnostics.registry import CATEGORIES, IDS_BY_NAME
 from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.po.entries import is_page_text
 from apiglot.workspace.state import ProjectState
-
-_NOT_ABOUT_TEXTS = {
-    id_ for name in ("Model", "Catalogs", "Pages", "Links and site settings") for id_ in CATEGORIES[name]
-}
-_HARMLESS = {"newline-different", "modifier-unknown"}
-"""Pages ignore such a line break or modifier, so it stops a build only if `checks.levels` asks for that."""
 
 
 def list_rejected_translations(project: ProjectState, locale: str) -> list[str]:
     """Return a line for each error in a published translation, with the ignores and levels of the settings.
 
     The drafts that `publish_drafts` shows are not among them, because pages omit a draft that has an error.
+    Nor are the blocks of hand-written pages, for the same reason; see page_translations.py.
     """
     stored = project.languages.catalogs.of(locale) if locale in project.languages.targets else ()
     catalogs = [catalog for catalog in stored if catalog.domain != ARCHIVE]
@@ -26,17 +19,28 @@ def list_rejected_translations(project: ProjectState, locale: str) -> list[str]:
     if not published:
         return []
     from apiglot.i18n.checks.locale import check_selected_translations  # noqa: PLC0415 - slow to load
-    from apiglot.i18n.checks.text_checks import SEPARATE_CHECKS  # noqa: PLC0415
+    from apiglot.i18n.checks.page_refusals import (  # noqa: PLC0415
+        HARMLESS_ERRORS,
+        PageChecks,
+        list_raised_text_checks,
+        narrow_to_errors,
+    )
 
-    context = project.languages.check_context(locale)
-    raised = _list_raised_text_checks(project)
-    if raised <= SEPARATE_CHECKS.keys():
-        context = replace(context, errors_only=True, raised=tuple(sorted(raised)))
-    # An old release shows no later message, and lacks the context in which `check` accepts it.
-    places = {(where, entry.lineno) for where, entry in published if entry.key in context.paths}
+    raised = list_raised_text_checks(project.config)
+    context = narrow_to_errors(project.languages.check_context(locale), raised)
+    page_checks = PageChecks(project.config, locale, context.glossary)
+    places = set()
+    for where, entry in published:
+        # An old release shows no later message, and lacks the context in which `check` accepts it.
+        if entry.key not in context.paths:
+            continue
+        # A page checks one block at a time, so it misses a raised check that needs the API or other translations.
+        if is_page_text(entry.key) and (context.errors_only or page_checks.find_refusal(entry)):
+            continue
+        places.add((where, entry.lineno))
     findings = apply_check_settings(project, check_selected_translations(catalogs, places, context))
     errors = (finding for finding in findings if finding.severity == "error" and (finding.file, finding.line) in places)
-    return [_describe(error) for error in errors if error.check not in _HARMLESS - raised]
+    return [_describe(error) for error in errors if error.check not in HARMLESS_ERRORS - raised]
 
 
 def _describe(error: Finding) -> str:
@@ -44,9 +48,3 @@ def _describe(error: Finding) -> str:
     withdraw = "flag it `fuzzy` and add the comment `# Doubtful:`"
     ways_out = f"Correct it, or {withdraw} to leave it out. If it is right, add `# apiglot-ignore: {error.check}`"
     return f"{error.file}:{error.line}: {error.check}: {error.advice.rstrip('.')}. {ways_out}"
-
-
-def _list_raised_text_checks(project: ProjectState) -> set[str]:
-    """Return the checks of translations that `checks.levels` turns into errors."""
-    raised = (name for name, level in project.config.checks.levels.items() if level == "error")
-    return {id_ for name in raised for id_ in IDS_BY_NAME.get(name, ())} - _NOT_ABOUT_TEXTS

@@ -21,6 +21,7 @@ from apiglot.harvest.own_pages.verdicts import add_verdict, report_mismatch, rep
 from apiglot.harvest.results import Harvest
 from apiglot.harvest.storing import mark_kept, mark_unaccepted, rank_candidates
 from apiglot.i18n.catalogs.harvested_pages import plan_harvested_pages
+from apiglot.i18n.checks.page_refusals import PageChecks
 from apiglot.i18n.extraction.texts import OWN_PAGES
 from apiglot.listing.files import is_page
 from apiglot.workspace.state import ProjectState
@@ -95,10 +96,11 @@ def _take_files(
     catalogs[where] = approved
 
     held = {draft.key: draft for draft in skipped}
+    checks = PageChecks(project.config, locale, context.glossary)
     judged = []
     for file, report in zip(files, reports, strict=True):
         texts = tuple(mark_unaccepted(mark_kept(outcome, drafts.by_key), held) for outcome in report.texts)
-        judged.append(add_verdict(file, replace(report, texts=texts), approved.by_key))
+        judged.append(add_verdict(file, replace(report, texts=texts), approved.by_key, checks))
     accepted = sum(old.fuzzy and not new.fuzzy for old, new in zip(drafts.entries, approved.entries, strict=True))
 
     plan = plan_catalogs(project, replace(merged, catalogs=tuple(catalogs.values())))

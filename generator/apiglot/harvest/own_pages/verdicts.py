@@ -10,9 +10,9 @@ from msgspec.structs import replace
 
 from apiglot.harvest.own_pages.texts import TranslatedFile
 from apiglot.harvest.results import PageReport
+from apiglot.i18n.checks.page_refusals import PageChecks
 from apiglot.i18n.po.entries import MessageKey, PoEntry
 from apiglot.output import format_count, format_list
-from apiglot.text.translated.page_markup import find_markup_difference
 
 _KEEP = "keep it, since it has text that was not taken"
 _LINES_SHOWN = 3
@@ -29,10 +29,12 @@ def report_mismatch(file: TranslatedFile, mismatch: str) -> PageReport:
     return PageReport(page=file.path, missing=missing, problem=mismatch, verdict=f"{_KEEP}: {mismatch}")
 
 
-def add_verdict(file: TranslatedFile, report: PageReport, entries: Mapping[MessageKey, PoEntry]) -> PageReport:
+def add_verdict(
+    file: TranslatedFile, report: PageReport, entries: Mapping[MessageKey, PoEntry], checks: PageChecks
+) -> PageReport:
     """Return a report with its verdict, going by the `entries` after the harvest."""
     losses = _list_losses(report, entries)
-    work = _list_work(file, report, entries)
+    work = _list_work(file, report, entries, checks)
     if not losses and not work:
         return replace(report, problem="", verdict=f"whole, so you can delete it{_note_anchors(file)}", is_whole=True)
     verdict = _KEEP if losses else "taken, but not whole"
@@ -57,25 +59,27 @@ def _list_losses(report: PageReport, entries: Mapping[MessageKey, PoEntry]) -> l
     return losses
 
 
-def _list_work(file: TranslatedFile, report: PageReport, entries: Mapping[MessageKey, PoEntry]) -> list[str]:
+def _list_work(
+    file: TranslatedFile, report: PageReport, entries: Mapping[MessageKey, PoEntry], checks: PageChecks
+) -> list[str]:
     """Describe why the page would not be wholly translated without the file."""
     keys = {file.locate_original(text): text.key for text in file.today.texts}
     paths = [*report.missing, *(outcome.path for outcome in report.texts if outcome.path)]
-    jobs = Counter(_find_job(entries[keys[path]]) for path in paths)
+    jobs = Counter(_find_job(entries[keys[path]], checks) for path in paths)
     work = [f"{format_count(count, 'block')} {job}" for job, count in sorted(jobs.items()) if job]
     if file.is_behind:
         work.append("it is behind its original")
     return work
 
 
-def _find_job(entry: PoEntry) -> str:
+def _find_job(entry: PoEntry, checks: PageChecks) -> str:
     """Return what an entry needs before pages show it, or ""."""
     if not entry.has_text:
         return "to translate"
     if not entry.is_published:
         return "to review"
     # A PO editor lets a reviewer approve a text that pages refuse.
-    return "to correct" if find_markup_difference(entry.msgstr, entry.msgid) else ""
+    return "to correct" if checks.find_refusal(entry) else ""
 
 
 def _note_anchors(file: TranslatedFile) -> str:

@@ -16,10 +16,15 @@ Poedit adds its own `#` to the one that a translator types.
 
 
 def remove_dismissed(hits: Iterable[Hit], entry: PoEntry) -> Iterator[Hit]:
-    """Drop the hits that an entry dismisses with `# apiglot-ignore: ID` or the flag `ignore-ID`."""
-    flags = [flag.removeprefix("ignore-") for flag in entry.flags if flag.startswith("ignore-")]
-    dismissed = {id_ for name in flags + _read_comments(entry) for id_ in IDS_BY_NAME.get(name, ())}
+    """Drop the hits that an entry dismisses."""
+    dismissed = list_dismissed_checks(entry)
     return (problem for problem in hits if problem.check not in dismissed)
+
+
+def list_dismissed_checks(entry: PoEntry) -> set[str]:
+    """Return the checks that an entry dismisses with `# apiglot-ignore: ID` or the flag `ignore-ID`."""
+    flags = [flag.removeprefix("ignore-") for flag in entry.flags if flag.startswith("ignore-")]
+    return {id_ for name in flags + _read_comments(entry) for id_ in IDS_BY_NAME.get(name, ())}
 
 
 def check_dismissals(entry: PoEntry) -> Iterator[Hit]:

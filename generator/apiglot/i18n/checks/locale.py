@@ -46,6 +46,7 @@ from apiglot.i18n.po.entries import (
 from apiglot.i18n.po.headers import header_problems
 from apiglot.i18n.po.plurals import plural_rule
 from apiglot.model.suggestions import find_similar_name
+from apiglot.text.literals import CODE_SPAN
 from apiglot.text.urls import is_web_url
 
 _DEFAULT_LIMITS = LengthLimits()
@@ -258,7 +259,11 @@ def _may_have_error(block: PoEntry) -> bool:
     """Return whether a block of a page needs parsing for a build: an error is another number, code span or line end."""
     if re.search(r"\d", block.msgid) or "\n" in block.msgstr or "<" in block.msgid:
         return True
-    return sorted(block.msgid.split("`")[1::2]) != sorted(block.msgstr.split("`")[1::2]) or "``" in block.msgid
+    return bool(_collect_code(block.msgid) - _collect_code(block.msgstr))
+
+
+def _collect_code(text: str) -> set[str]:
+    return {span["code"] for span in re.finditer(CODE_SPAN, text)}
 
 
 def _check_unsegmented(entry: PoEntry, context: CheckContext, limits: LengthLimits, recall: Recall) -> Iterator[Hit]:

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.hits import Hit, hit
 from apiglot.i18n.checks.pair import Pair
+from apiglot.i18n.po.entries import is_page_text
 from apiglot.text.inline import show_prose
 from apiglot.text.translated.emphasis import has_ambiguous_marks
 
@@ -29,6 +30,8 @@ _MARKS = (
     re.compile(r"\] ?[(\uff08](?=\ufffc)"),
     re.compile(r"</?(?:b|i|em|strong|code|tt)>"),
 )
+_BROKEN_LINK = re.compile(r"(?P<marks>\](?: \(| ?\uff08))(?P<target>[^\s()\uff09]+)")
+"""The end of `[terms] (terms.md)`. A guide's links mostly lead to files, which are not masked as URLs are."""
 
 
 def check_raw_markup(pair: Pair, _context: CheckContext) -> Iterator[Hit]:
@@ -48,6 +51,15 @@ def check_raw_markup(pair: Pair, _context: CheckContext) -> Iterator[Hit]:
             start = max(pair.entry.msgstr.find(mark), 0)
             yield hit("markup-raw", start, start + len(mark), mark=mark)
             return
-    if has_ambiguous_marks(pair.translation.shown):
+    if is_page_text(pair.key) and (link := _find_broken_page_link(pair)):
+        yield hit("markup-raw", *link.span("marks"), mark=link["marks"])
+    elif has_ambiguous_marks(pair.translation.shown):
         advice = "it is unclear which “*” is literal and which marks emphasis; put the literal one in quotes"
         yield hit("markup-raw", mark="*")._replace(advice=advice)
+
+
+def _find_broken_page_link(pair: Pair) -> re.Match[str] | None:
+    for link in _BROKEN_LINK.finditer(pair.entry.msgstr):
+        if f"]({link['target']}" in pair.entry.msgid:
+            return link
+    return None

@@ -1,0 +1,65 @@
+"""Tell a translator why a hand-written page does not show her text as she meant it, in a build and in the preview."""
+# ruff: noqa: PLC0415 - a build without such pages, or in which nothing changed, needs none of the checks
+
+from collections.abc import Iterable
+from functools import partial
+from typing import TYPE_CHECKING
+
+from apiglot.output import format_count
+from apiglot.workspace.page_entries import iter_published_blocks
+from apiglot.workspace.state import ProjectState
+
+if TYPE_CHECKING:
+    from apiglot.commands.publishing.cache.site_data import GeneratedSite
+    from apiglot.diagnostics.finding import Finding
+
+
+def describe_refused_blocks(project: ProjectState, generated: GeneratedSite, locales: Iterable[str]) -> tuple[str, ...]:
+    """Return the notice of a build that counts the refused translations and quotes the first, or no notice."""
+    if not project.config.translations.pages:
+        return ()
+    lines: list[str] = []
+    for locale in locales:
+        lines += generated.check_catalogs("refused", locale, partial(_list_refused_blocks, project))
+    if not lines:
+        return ()
+    others = "; `apiglot check` lists all, and the first is at" if len(lines) > 1 else " at"
+    return (f"the guides refuse {format_count(len(lines), 'translation')}{others} {lines[0]}",)
+
+
+def _list_refused_blocks(project: ProjectState, locale: str) -> list[str]:
+    blocks = [entry for _, entry in iter_published_blocks(project, locale)]
+    if not blocks:
+        return []
+    from apiglot.i18n.checks.page_refusals import PageChecks
+
+    checks = PageChecks(project.config, locale, project.languages.glossary(locale))
+    return [_describe(refusal) for refusal in map(checks.find_refusal, blocks) if refusal]
+
+
+def list_faulty_blocks(project: ProjectState, locale: str) -> list[str]:
+    """Return a line for each translation that a page refuses, or shows with raw marks or without its link."""
+    blocks = [entry for _, entry in iter_published_blocks(project, locale)]
+    if not blocks:
+        return []
+    from apiglot.commands.checking.lost_links import LostLinks
+    from apiglot.commands.checking.settings import apply_check_settings
+    from apiglot.i18n.checks.page_refusals import PageChecks
+
+    checks = PageChecks(project.config, locale, project.languages.glossary(locale), also=["markup-raw"])
+    findings = []
+    for entry in blocks:
+        if refusal := checks.find_refusal(entry):
+            findings.append(refusal)
+        else:
+            findings += [finding for finding in checks.list_findings(entry) if finding.check == "markup-raw"]
+    if lost_links := list(LostLinks(project).check(locale)):
+        findings += [each for each in apply_check_settings(project, lost_links) if each.check == "link-different"]
+    return list(map(_describe, findings))
+
+
+def _describe(finding: Finding) -> str:
+    line = f"{finding.file}:{finding.line}: {finding.check}: {finding.advice.rstrip('.')}"
+    if finding.severity == "error" and finding.check != "markup-added":
+        line += f". The page shows the source text. If your text is right, add `# apiglot-ignore: {finding.check}`"
+    return line
