@@ -45,7 +45,7 @@ checks:
 ```
 
 `check` applies the level to all its findings, even in unpublished drafts. Levels also decide
-what stops a build, but do not affect `harvest`, `translate` or `sync`'s warnings.
+what stops a build and what a guide refuses, but do not affect `harvest`, `translate` or `sync`'s warnings.
 For the rules of `diff`, use [`diff.levels`](diff.md#policy).
 
 ## Turn on the house style {#house-style}
