@@ -344,3 +344,16 @@ def test_a_sorted_list_waits_for_review_and_the_rest_is_approved(project):
 
     assert not harvest(project, "--accept")[FILE]["whole"]
     assert {"Fees": "translated"} | dict.fromkeys(("Alcohol", "Cloth", "Water"), "doubtful") == list_states(project)
+
+
+def test_a_sorted_list_is_held_again_until_a_person_approves_it(project):
+    write_pair(project, "# Fees\n\n- Cloth\n\n- Water\n", "Тарифи\n===\n\n* Тканина\n* Вода\n")
+    for options in ((), ("--accept",), ("--accept",)):
+        report = harvest(project, *options)[FILE]
+
+    assert report["verdict"] == "taken, but not whole: 2 blocks to review"
+    assert "in another order" in read_blocks(project)["Water"].doubts[0]
+
+    run(project, "update", "--locale", "uk", "--accept", FILE, "--doubtful")
+
+    assert harvest(project, "--accept")[FILE]["whole"]

@@ -11,6 +11,7 @@ from apiglot.i18n.extraction.page_lines import Position, find_first_line, locate
 from apiglot.i18n.extraction.page_texts import NAV_SECTIONS, list_meta_texts, list_page_keys
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.record import Record
+from apiglot.text.literals import find_literals
 from apiglot.text.page_blocks import BlockKind, PageBlock, find_page_blocks
 
 BLOCK = "␣"
@@ -127,7 +128,8 @@ def _iter_rest(markdown: str, blocks: Sequence[PageBlock], first_line: int) -> I
     for block in blocks:
         written = markdown[block.start : block.end]
         # A msgid has no comments, so a translator's note inside a paragraph belongs to the rest.
-        comments = [" ".join(comment.split()) for comment in _COMMENT.findall(written) if comment not in block.msgid]
+        literals = find_literals(written, ("code",), also=_COMMENT)
+        comments = [" ".join(literal.text.split()) for literal in literals if literal.kind != "code"]
         parts += [markdown[position : block.start], block.template.format(BLOCK), *comments]
         parts += [_WRAP * written.count("\n"), _ID.sub("", block.attributes).strip("{:} ")]
         position = block.end
