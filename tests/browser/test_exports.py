@@ -57,6 +57,7 @@ def page_url(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFa
 
 @pytest.mark.parametrize("layout", ["full", "compact"])
 @pytest.mark.parametrize("width", IN_VIEW)
+@pytest.mark.ci_each_value
 def test_the_descriptions_are_in_view(browser: Browser, page_url: str, layout: str, width: int):
     with browser.new_context(viewport={"width": width, "height": 800}) as context:
         # Docsy asks other hosts for its fonts and scripts.

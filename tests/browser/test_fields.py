@@ -194,6 +194,7 @@ def test_open_tree_has_no_barrier_on_a_phone(opened: Opener, locale: str, scheme
 
 
 @pytest.mark.parametrize("locale", ["en", "uk", "ko"])
+@pytest.mark.ci_cases(locale=["uk"])
 def test_a_row_on_a_phone_shows_every_badge(opened: Opener, locale: str):
     shown = opened(viewport={"width": 360, "height": 760}).open(f"{locale}/{RESOURCE}#path={AUDIENCE}")
     arrived(shown, AUDIENCE)

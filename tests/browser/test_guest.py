@@ -86,6 +86,7 @@ def test_the_styles_of_readthedocs_do_not_distort_a_kind(tab):
 
 
 @pytest.mark.parametrize("host", ["material", "bare", "readthedocs", "zensical"])
+@pytest.mark.ci_cases(host=["material", "zensical"])
 def test_a_reload_and_back_keep_the_place(tab):
     tab.page.set_viewport_size({"width": 1280, "height": 400})
     page = tab.open(LAMP)

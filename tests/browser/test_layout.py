@@ -75,6 +75,7 @@ def test_path_of_an_operation_breaks_between_its_parts(opened: Opener, width: in
 
 
 @pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.ci_cases(locale=["uk"])
 def test_tree_of_fields_has_room_for_a_path_on_a_phone(opened: Opener, locale: str):
     shown = opened(viewport=PHONE).open(f"{locale}/{RESOURCE}")
 
@@ -184,6 +185,7 @@ def test_methods_have_their_own_colours_and_statuses_their_names(opened: Opener)
 
 
 @pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.ci_cases(locale=["uk"])
 def test_home_names_the_release_leads_with_the_featured_kinds_and_links_to_the_legend(opened: Opener, locale: str):
     shown = opened().open(f"{locale}/")
 

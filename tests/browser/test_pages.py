@@ -38,6 +38,7 @@ def test_missing_page_asks_for_nothing_else_that_is_missing(opened: Opener, loca
 
 
 @pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.ci_cases(locale=["uk"])
 def test_kind_stands_under_its_heading(opened: Opener, locale: str):
     shown = opened().open(f"{locale}/{KIND}")
 
@@ -45,6 +46,7 @@ def test_kind_stands_under_its_heading(opened: Opener, locale: str):
 
 
 @pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.ci_cases(locale=["uk"])
 def test_field_anchor_is_scrolled_to(opened: Opener, locale: str):
     shown = opened().open(f"{locale}/{KIND}#{FIELD}")
     term = shown.locator(f"[id='{FIELD}']")

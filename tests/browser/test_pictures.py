@@ -11,6 +11,7 @@ from tools.pictures.album import take_pictures
 pytestmark = [pytest.mark.browser, pytest.mark.slow, pytest.mark.maintainer]
 
 
+@pytest.mark.exhaustive
 def test_each_picture_of_the_documents_is_taken_and_small(browser: Browser, tmp_path: Path):
     shown = {picture.path for picture in list_shown_pictures()}
 

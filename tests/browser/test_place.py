@@ -48,6 +48,7 @@ def follow_result(page, query, end):
 
 @each_screen
 @pytest.mark.parametrize("has_originals", [False, True], ids=["translation", "originals"])
+@pytest.mark.ci_each_value
 def test_a_reload_keeps_the_entry_and_what_is_open(opened, screen, has_originals):
     page = opened(viewport=screen).open(f"uk/{DRIVER}#path={AUDIENCE}")
     arrived(page, AUDIENCE)
@@ -209,6 +210,7 @@ def test_the_place_is_let_go_when_the_page_is_scrolled_without_a_wheel_or_key(op
 
 @each_screen
 @pytest.mark.parametrize("start", ["", "#Operations", "#path=apiVersion"])
+@pytest.mark.ci_each_value
 def test_a_result_on_the_open_page_lands_and_back_and_forward_return(opened, screen, start):
     page = opened(viewport=screen).open(f"uk/{DRIVER}{start}", "networkidle")
     top = scroll_to(find(page, TERM), 50)
@@ -257,6 +259,7 @@ def test_back_from_another_page_returns_with_the_originals(opened):
 
 @each_screen
 @pytest.mark.parametrize("start", ["", "#path=apiVersion", "#filter=spec."])
+@pytest.mark.ci_each_value
 def test_another_language_opens_at_the_row_that_is_read(opened, screen, start):
     page = opened(viewport=screen).open(f"uk/{DRIVER}{start}", "networkidle")
     # The results of the filter replace the rows.
@@ -383,6 +386,7 @@ def pots(tmp_path_factory):
 
 
 @each_screen
+@pytest.mark.ci_cases(screen=[PHONE])
 def test_a_nested_field_of_a_body_keeps_its_place(tabs, pots, screen):
     with serving(pots) as address, tabs.lent(address, viewport=screen) as tab:
         page = tab.open(f"en/{POTS}")

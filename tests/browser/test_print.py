@@ -36,6 +36,7 @@ def test_kinds_are_numbered_and_listed(opened: Opener):
 
 
 @pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.ci_cases(locale=["uk"])
 def test_links_inside_lead_inside(opened: Opener, locale: str):
     shown = opened().open(f"{locale}/{PRINT}")
     lost = shown.evaluate(

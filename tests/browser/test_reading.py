@@ -50,6 +50,7 @@ def test_switcher_leads_to_the_top_from_the_top(opened: Opener):
 
 
 @pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.ci_cases(locale=["uk"])
 def test_switcher_marks_the_language_of_the_page(opened: Opener, locale: str):
     shown = opened().open(f"{locale}/{RESOURCE}")
     bold = "links => links.filter(link => getComputedStyle(link).fontWeight >= 600).map(link => link.hreflang)"

@@ -118,6 +118,7 @@ def tab(tabs, laundry_address):
 
 @pytest.mark.parametrize("locale", TRANSLATIONS)
 @pytest.mark.parametrize("url", [WIDGET, "reference/example/print/"])
+@pytest.mark.ci_each_value
 def test_a_page_needs_no_script(tabs, laundry_address, locale, url):
     with tabs.lent(laundry_address, java_script_enabled=False) as tab:
         page = tab.open(f"{locale}/{url}")

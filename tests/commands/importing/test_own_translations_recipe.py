@@ -122,6 +122,7 @@ def take_in_a_release(team):
     team.run(find_command("1.39"))
 
 
+@pytest.mark.exhaustive
 def test_the_recipe_gives_a_site_that_takes_the_readmes_edits_and_another_release(team):
     check_the_teams_site(team, share=0.7)
 

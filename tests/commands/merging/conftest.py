@@ -13,7 +13,7 @@ def start_team(top, subfolder, *options):
     return team
 
 
-@pytest.fixture(scope="package")
+@pytest.fixture(scope="session")
 def templates(tmp_path_factory):
     """Two projects: one commits its pages and is in a subfolder, the other ignores them."""
     return {

@@ -171,6 +171,7 @@ def comment_on(team, msgid, comment="Which one?"):
 @pytest.mark.parametrize("msgstr", ["Die Ankertiefe.", ""], ids=["correction", "deletion"])
 @pytest.mark.parametrize("comment", ["", "Which one?"])
 @pytest.mark.ci_cases(comment=["Which one?"])
+@pytest.mark.ci_each_value
 def test_a_correction_or_deletion_survives_a_change_of_its_field(team, change, msgstr, comment):
     descriptions = []
 
@@ -190,6 +191,7 @@ def test_a_correction_or_deletion_survives_a_change_of_its_field(team, change, m
 
 @pytest.mark.parametrize("way", ["merge", "rebase"])
 @pytest.mark.parametrize("second", ["Its colour after dusk.", "The depth of the lamp in metres.", DEPTH.rstrip(".")])
+@pytest.mark.ci_each_value
 def test_a_correction_follows_a_shared_text_into_each_of_its_rewordings(team, way, second):
     team.add_kind("Buoy", "sea", depth=DEPTH, light=LIGHT, sound=DEPTH)
     team.run("sync")
@@ -261,6 +263,7 @@ def test_a_revision_does_not_reach_another_field_that_leaves_the_shared_text(tea
 @pytest.mark.parametrize("layout", ["fields", "paragraphs"])
 @pytest.mark.parametrize("change", [("//old.", "//new."), ("See", "Also read")], ids=["moved", "reworded"])
 @pytest.mark.parametrize("msgstr", ["Mehr unter {}.", ""], ids=["correction", "deletion"])
+@pytest.mark.ci_each_value
 def test_an_edit_stays_with_one_of_two_texts_that_differ_in_a_url(team, layout, change, msgstr):
     def describe(first, second):
         fields = {"depth": first, "sound": second} if layout == "fields" else {"depth": f"{first}\n\n{second}"}
@@ -334,6 +337,7 @@ def test_the_halves_of_a_split_paragraph_keep_their_revisions(team, after):
 
 @pytest.mark.parametrize("moved", [0, 1])
 @pytest.mark.parametrize("other", ["See", "Also see"], ids=["other kept", "other reworded"])
+@pytest.mark.ci_each_value
 def test_a_correction_follows_its_url_past_an_inserted_paragraph(team, moved, other):
     urls = ["https://old.example.org/depth", "https://old.example.org/sound"]
     before = [f"See {url} for more." for url in urls]
@@ -364,6 +368,7 @@ def describe_versions(team, **descriptions):
 
 @pytest.mark.parametrize("first", [DEPTH, DEEPER, None], ids=["v1 kept", "v1 reworded", "v1 removed"])
 @pytest.mark.parametrize("ending", ["low tide", "mean low tide."], ids=["respelled", "reworded"])
+@pytest.mark.ci_each_value
 def test_a_revision_for_a_new_version_stays_with_that_version(team, first, ending):
     before, after = (DEPTH.replace(".", f", at {words}") for words in ("low tide.", ending))
     descriptions = {"v1": first, "v2": after} if first else {"v2": after}

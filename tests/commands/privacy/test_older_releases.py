@@ -47,6 +47,7 @@ def read_deployed(repository, version):
 
 
 @pytest.mark.parametrize("subfolder", ["", "docs/api"])
+@pytest.mark.ci_cases(subfolder=["docs/api"])
 def test_the_recipe_of_the_manual_deploys_a_tag_that_an_earlier_release_imported(tmp_path, monkeypatch, subfolder):
     repository = tmp_path / "repository"
     project = unpack("0.18.0/project", repository / subfolder)

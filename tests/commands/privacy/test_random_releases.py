@@ -166,7 +166,7 @@ def release(project, format_source, parts, route, rng):
 @pytest.mark.parametrize("seed", range(8))
 @pytest.mark.parametrize("route", ROUTES)
 @pytest.mark.parametrize("source", ["rest", "crd"])
-@pytest.mark.ci_cases(seed=range(2))
+@pytest.mark.ci_cases(seed=[0])
 def test_a_release_publishes_exactly_the_public_changes(tmp_path, source, route, seed):
     rng = random.Random(f"{source} {route} {seed}")
     parts = draw_parts(REST_KINDS if source == "rest" else CRD_KINDS, rng)

@@ -248,6 +248,7 @@ def test_pages_of_the_english_without_its_opening_are_current(tmp_path):
 
 
 @pytest.mark.usefixtures("data")
+@pytest.mark.repeats("test_a_verified_text_replaces_an_outdated_one_which_stays_in_the_archive")
 def test_the_ukrainian_of_1_35_follows_kubernetes_1_38(tmp_path):
     project = tmp_path / "project"
     invoke("init", project, "--locales", "en,uk", "--no-commit-pages")

@@ -46,7 +46,7 @@ def list_expected(release):
 
 @pytest.mark.parametrize("release", RELEASES)
 @pytest.mark.usefixtures("data")
-@pytest.mark.ci_cases(release=RELEASES[-2:])
+@pytest.mark.ci_cases(release=RELEASES[-1:])
 def test_pages_have_no_false_stage_and_no_unmarked_field(tmp_path, release):
     copy = tmp_path / "swagger.json"
     copy.write_bytes(require_release(f"1.{release}").read_bytes())

@@ -87,6 +87,7 @@ def test_deleted_translation_fails(lamps, deletion):
 
 @pytest.mark.parametrize("origin", [MODEL_WRITTEN, "draft by tiny"])
 @pytest.mark.parametrize("deletion", ["emptied", "file removed"])
+@pytest.mark.ci_each_value
 def test_deleted_draft_fails_if_it_was_published_and_passes_as_a_doubted_one(lamps, origin, deletion):
     commit_published_draft(lamps, origin)
     DELETIONS[deletion](lamps)
@@ -169,6 +170,7 @@ def test_doubted_text_is_reported_as_withdrawn_with_its_reason(lamps, report_for
 
 @pytest.mark.parametrize("report_format", ["text", "markdown", "html", "github"])
 @pytest.mark.parametrize("text", [TEXT, ""], ids=["flagged", "emptied"])
+@pytest.mark.ci_each_value
 def test_a_long_reason_is_reported_whole_after_a_sync(lamps, report_format, text):
     commit_published_draft(lamps, "draft by tiny")
     lines = [f"line {number} says why these are seconds and not minutes" for number in range(8)]
