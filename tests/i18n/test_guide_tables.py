@@ -122,9 +122,10 @@ def test_a_model_gets_no_name_and_nothing_that_a_condition_hides(project, server
     edit_guides(project, {"fees.md": hidden.replace("{}", "") + public + FEES})
 
     options = ("--locale", "uk", "--domain", "own_pages", "--base-url", server.url, "--model", "tiny")
-    run_in_thread(project, "translate", *options)
+    output = run_in_thread(project, "translate", *options)
 
     requests = json.dumps(server.bodies, ensure_ascii=False)
+    assert "left out 1 text inside {% if %}" in output
     assert "Staff pay half after a year." in requests
     assert [word for word in ("merger", "злиття", "max_parcels") if word in requests] == []
     assert find_entry(project, "fees.md", "Couriers pay two coins.").msgstr == "Після злиття — одна монета."

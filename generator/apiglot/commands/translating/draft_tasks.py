@@ -87,8 +87,12 @@ def count_deleted_drafts(project: ProjectState, locale: str) -> int:
 def count_conditional_texts(project: ProjectState, locale: str) -> int:
     """Return the number of untranslated texts that get no draft because they are inside a condition."""
     translations = project.languages.translations(locale)
-    texts = (text for text in project.languages.page_texts if IN_CONDITION in text.comment and text.concerns(locale))
-    return sum(not text.is_optional and not translations.origin(text.key) for text in texts)
+    count = 0
+    for text in project.languages.page_texts:
+        is_needed = text.concerns(locale) and not text.is_optional
+        if is_needed and IN_CONDITION in text.comment and not translations.origin(text.key):
+            count += 1
+    return count
 
 
 def _keys_of_kinds(project: ProjectState, kinds: Sequence[str]) -> Iterator[MessageKey]:

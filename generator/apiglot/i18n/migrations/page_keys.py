@@ -80,8 +80,13 @@ def _replace_checksums(text: str, old: PoEntry, new: PoEntry) -> str:
 
 def list_upgraded_keys(pots: Iterable[Catalog]) -> set[MessageKey]:
     """Return the sentences of pages that format 12 has recorded. A reference of format 11 ends with a number."""
-    entries = [entry for pot in pots if pot.domain == OWN_PAGES for entry in pot.entries]
-    return {entry.key for entry in entries if ":" not in "".join(entry.references) and is_sentence(entry.msgid)}
+    entries = next((pot.entries for pot in pots if pot.domain == OWN_PAGES), ())
+    keys = set()
+    for entry in entries:
+        has_number = any(":" in reference for reference in entry.references)
+        if is_sentence(entry.msgid) and not has_number:
+            keys.add(entry.key)
+    return keys
 
 
 def migrate_page_texts(
@@ -99,7 +104,9 @@ def migrate_page_texts(
         upgraded: The result of `list_upgraded_keys`. If such a text gains braces, its writer has reworded it.
     """
     in_use = dict.fromkeys(filter(is_page_text, current))
-    stored = dict.fromkeys(key for catalog in catalogs for key in catalog.by_key if is_page_text(key))
+    stored: dict[MessageKey, None] = {}
+    for catalog in catalogs:
+        stored |= dict.fromkeys(filter(is_page_text, catalog.by_key))
     if not stored:
         return tuple(catalogs)
     # A row may have been removed since the upgrade. An old file's correction of its cell belongs in the archive.
