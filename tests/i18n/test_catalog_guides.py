@@ -138,11 +138,12 @@ def test_check_accept_and_published_drafts_share_the_guard(project):
 
 
 @pytest.mark.parametrize(("msgid", "msgstr"), [("Wait 5 days.", "Чекайте 7 днів."), ("Set `a`.", "Задайте `b`.")])
-def test_another_number_or_code_span_stops_the_build(project, msgid, msgstr):
+def test_another_number_or_code_span_costs_its_block(project, msgid, msgstr):
     edit_guides(project, {"new.md": f"{msgid}\n"})
     translate(project, {msgid: msgstr})
 
-    assert "-different" in run(project, "build", code=1)
+    assert {} == list_shown(project, "new.md")
+    assert "-different" in run(project, "check", "--only", "catalogs", code=1)
 
 
 @pytest.mark.parametrize("address", ["https://example.org/uk/guides/fees/#fees", "docs/en/guides/fees.md"])

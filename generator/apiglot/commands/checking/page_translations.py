@@ -31,10 +31,10 @@ def _list_refused_blocks(project: ProjectState, locale: str) -> list[str]:
     blocks = [entry for _, entry in iter_published_blocks(project, locale)]
     if not blocks:
         return []
-    from apiglot.i18n.checks.page_refusals import PageChecks
-
-    checks = PageChecks(project.config, locale, project.languages.glossary(locale))
-    return [_describe(refusal) for refusal in map(checks.find_refusal, blocks) if refusal]
+    checks = project.languages.page_checks(locale)
+    refusals = [checks.find_refusal(entry) for entry in blocks]
+    checks.save()
+    return [_describe(refusal) for refusal in refusals if refusal]
 
 
 def list_faulty_blocks(project: ProjectState, locale: str) -> list[str]:
@@ -44,15 +44,20 @@ def list_faulty_blocks(project: ProjectState, locale: str) -> list[str]:
         return []
     from apiglot.commands.checking.lost_links import LostLinks
     from apiglot.commands.checking.settings import apply_check_settings
-    from apiglot.i18n.checks.page_refusals import PageChecks
+    from apiglot.fragments.page_checks import CachedPageChecks
 
-    checks = PageChecks(project.config, locale, project.languages.glossary(locale), also=["markup-raw"])
+    glossary = project.languages.glossary(locale)
+    checks = CachedPageChecks(project.root, project.config, locale, glossary, also=["markup-raw"])
     findings = []
     for entry in blocks:
         if refusal := checks.find_refusal(entry):
             findings.append(refusal)
         else:
-            findings += [finding for finding in checks.list_findings(entry) if finding.check == "markup-raw"]
+            warnings = checks.apply_settings(checks.check_texts(entry), entry)
+            findings += [finding for finding in warnings if finding.check == "markup-raw"]
+    checks.save()
+    # The process of the locale asks for these results after each save.
+    _list_refused_blocks(project, locale)
     if lost_links := list(LostLinks(project).check(locale)):
         findings += [each for each in apply_check_settings(project, lost_links) if each.check == "link-different"]
     return list(map(_describe, findings))

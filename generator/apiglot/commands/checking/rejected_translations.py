@@ -21,23 +21,26 @@ def list_rejected_translations(project: ProjectState, locale: str) -> list[str]:
     from apiglot.i18n.checks.locale import check_selected_translations  # noqa: PLC0415 - slow to load
     from apiglot.i18n.checks.page_refusals import (  # noqa: PLC0415
         HARMLESS_ERRORS,
-        PageChecks,
         list_raised_text_checks,
         narrow_to_errors,
     )
 
     raised = list_raised_text_checks(project.config)
     context = narrow_to_errors(project.languages.check_context(locale), raised)
-    page_checks = PageChecks(project.config, locale, context.glossary)
     places = set()
     for where, entry in published:
         # An old release shows no later message, and lacks the context in which `check` accepts it.
         if entry.key not in context.paths:
             continue
         # A page checks one block at a time, so it misses a raised check that needs the API or other translations.
-        if is_page_text(entry.key) and (context.errors_only or page_checks.find_refusal(entry)):
+        if is_page_text(entry.key) and (
+            context.errors_only or project.languages.page_checks(locale).find_refusal(entry)
+        ):
             continue
         places.add((where, entry.lineno))
+    if context.errors_only:  # No check of one translation against another gives an error then.
+        files = {where for where, _ in places}
+        catalogs = [catalog for catalog in catalogs if catalog.where in files]
     findings = apply_check_settings(project, check_selected_translations(catalogs, places, context))
     errors = (finding for finding in findings if finding.severity == "error" and (finding.file, finding.line) in places)
     return [_describe(error) for error in errors if error.check not in HARMLESS_ERRORS - raised]

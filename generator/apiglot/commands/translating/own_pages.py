@@ -21,7 +21,6 @@ from apiglot.harvest.own_pages.verdicts import add_verdict, report_mismatch, rep
 from apiglot.harvest.results import Harvest
 from apiglot.harvest.storing import mark_kept, mark_unaccepted, rank_candidates
 from apiglot.i18n.catalogs.harvested_pages import plan_harvested_pages
-from apiglot.i18n.checks.page_refusals import PageChecks
 from apiglot.i18n.extraction.texts import OWN_PAGES
 from apiglot.listing.files import is_page
 from apiglot.workspace.state import ProjectState
@@ -96,7 +95,7 @@ def _take_files(
     catalogs[where] = approved
 
     held = {draft.key: draft for draft in skipped}
-    checks = PageChecks(project.config, locale, context.glossary)
+    checks = languages.page_checks(locale)
     judged = []
     for file, report in zip(files, reports, strict=True):
         texts = tuple(mark_unaccepted(mark_kept(outcome, drafts.by_key), held) for outcome in report.texts)

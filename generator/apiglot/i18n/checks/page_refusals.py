@@ -7,8 +7,9 @@ The verdict needs neither the API nor a POT file, which a build does not have at
 """
 
 import posixpath
-from collections.abc import Callable, Collection
-from functools import lru_cache, partial
+from collections.abc import Collection, Iterable
+from functools import cached_property
+from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
@@ -17,13 +18,14 @@ from apiglot.diagnostics.finding import Finding
 from apiglot.diagnostics.registry import CATEGORIES, IDS_BY_NAME
 from apiglot.diagnostics.suppression import apply_ignores, apply_levels
 from apiglot.i18n.catalogs.folder import Layout
-from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.dismissals import list_dismissed_checks
-from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.extraction.texts import OWN_PAGES
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.i18n.po.entries import PoEntry, read_page_uri
+
+if TYPE_CHECKING:
+    from apiglot.i18n.checks.context import CheckContext
 
 _NOT_ABOUT_TEXTS = {
     id_ for name in ("Model", "Catalogs", "Pages", "Links and site settings") for id_ in CATEGORIES[name]
@@ -55,26 +57,49 @@ class PageChecks:
     def __init__(self, config: ConfigFile, locale: str, glossary: Glossary, also: Collection[str] = ()) -> None:
         """`also` has warnings to look for, besides the reasons for a refusal."""
         self._config = config
+        self._locale = locale
         self._raised = list_raised_text_checks(config)
+        self._checks = self._raised.union(also)
+        # No error needs the glossary by default, so a build need not read it.
+        self._glossary = glossary if self._raised else Glossary()
         self._file = Layout(locales=(locale,), folder=config.paths.locales).po_path(locale, OWN_PAGES)
-        checks = self._raised.union(also)
-        # No error needs the glossary by default. Without it, all callers in a process share their results.
-        terms = glossary if self._raised else Glossary()
-        self._check = _open_check(locale, config.source_locale, terms, checks, house_style=config.checks.house_style)
+
+    @property
+    def shared_inputs(self) -> object:
+        """What `check_texts` depends on, besides the texts."""
+        return self._locale, self._config.source_locale, self._config.checks.house_style, self._checks, self._glossary
+
+    def check_texts(self, entry: PoEntry) -> list[Finding]:
+        """Return the findings of an entry's texts, whatever its comments and the settings dismiss."""
+        from apiglot.i18n.checks.locale import check_translation  # noqa: PLC0415 - slow to load
+
+        return check_translation(PoEntry(msgid=entry.msgid, msgctxt=entry.msgctxt, msgstr=entry.msgstr), self._context)
+
+    @cached_property
+    def _context(self) -> CheckContext:
+        from apiglot.i18n.checks.context import CheckContext  # noqa: PLC0415 - slow to load
+
+        context = CheckContext(
+            locale=self._locale,
+            source=SourceLanguage(locale=self._config.source_locale),
+            glossary=self._glossary,
+            house_style=self._config.checks.house_style,
+        )
+        return narrow_to_errors(context, self._checks)
 
     def find_refusal(self, entry: PoEntry) -> Finding | None:
         """Return the finding for which pages show the source text instead of a translation, or None."""
-        for finding in self._check(_strip_entry(entry)):
+        found = self.check_texts(entry)
+        for finding in found:
             if finding.check == "markup-added":  # It could be an attack, so nobody can dismiss it.
                 return self._locate(finding, entry)
-        for finding in self.list_findings(entry):
+        for finding in self.apply_settings(found, entry):
             if finding.severity == "error" and finding.check not in HARMLESS_ERRORS - self._raised:
                 return finding
         return None
 
-    def list_findings(self, entry: PoEntry) -> list[Finding]:
-        """Return the findings of an entry that neither a comment nor the settings dismiss."""
-        found = self._check(_strip_entry(entry))
+    def apply_settings(self, found: Iterable[Finding], entry: PoEntry) -> list[Finding]:
+        """Return the findings of an entry that neither a comment nor the settings dismiss, with their levels."""
         findings = [self._locate(each, entry) for each in found if each.check not in list_dismissed_checks(entry)]
         if not findings:
             return []
@@ -89,18 +114,3 @@ class PageChecks:
         config = self._config
         page = posixpath.normpath(f"{config.paths.docs}/{config.source_locale}/{read_page_uri(entry.msgctxt)}")
         return replace(finding, file=self._file, line=entry.lineno, path=page, page=page)
-
-
-def _strip_entry(entry: PoEntry) -> PoEntry:
-    """Return only the texts of an entry, so that its results are found again after a preview has read it anew."""
-    return PoEntry(msgid=entry.msgid, msgctxt=entry.msgctxt, msgstr=entry.msgstr)
-
-
-@lru_cache(maxsize=64)
-def _open_check(
-    locale: str, source_locale: str, glossary: Glossary, checks: frozenset[str], *, house_style: bool
-) -> Callable[[PoEntry], list[Finding]]:
-    """Return `check_translation` with a memory. The statistics, the notices and the pages of a build all ask it."""
-    source = SourceLanguage(locale=source_locale)
-    context = CheckContext(locale=locale, source=source, glossary=glossary, house_style=house_style)
-    return lru_cache(maxsize=65536)(partial(check_translation, context=narrow_to_errors(context, checks)))

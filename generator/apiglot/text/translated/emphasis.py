@@ -120,16 +120,19 @@ def settle_marks(translation: str, source: str, *, is_markdown: bool = False) ->
 
 def spell_touching_emphasis(translation: str, source: str) -> str:
     """Write emphasis that touches a word as HTML, which Markdown reads with any setting: `<em>램프</em>의`."""
-    if translation.isascii():
-        return translation
-    settled = settle_marks(translation, source, is_markdown=True)
-    if settled == translation:
+    if translation.isascii() or ("*" not in translation and "_" not in translation):
         return translation
     prose = mask_code_and_urls(translation)
-    characters = list(translation)
+    pairs = []
     for start, end, mark in _find_pairs(prose, 0, len(prose)):
-        neighbours = prose[max(start - 1, 0) : start] + prose[end : end + 1]
-        if settled.startswith(make_opening(mark), start) and re.search(_UNSPACED_LETTER, neighbours):
+        if re.search(_UNSPACED_LETTER, prose[start - 1 : start] + prose[end : end + 1]):
+            pairs.append((start, end, mark))
+    if not pairs:
+        return translation
+    settled = settle_marks(translation, source, is_markdown=True)
+    characters = list(translation)
+    for start, end, mark in pairs:
+        if settled.startswith(make_opening(mark), start):
             opening, closing = _TAGS[len(mark)]
             padding = [""] * (len(mark) - 1)
             characters[start : start + len(mark)] = [opening, *padding]

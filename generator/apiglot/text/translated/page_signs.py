@@ -47,16 +47,19 @@ def escape_signs(text: str, msgid: str, *, takes_attributes: bool) -> str:
     """Return a translation with entities. `takes_attributes` is for a block that may end with `{ .wide }`."""
     if _escape_prose(text) == text:
         return text
-    return _Speller(text, msgid, takes_attributes=takes_attributes).spell()
+    # Finding the tokens is slow, and most texts have only links and code.
+    if _Speller(text, msgid, None).spell() == text:
+        return text
+    return _Speller(text, msgid, compile_source_tokens(msgid, takes_attributes=takes_attributes)).spell()
 
 
 class _Speller:
     """Goes through a translation from one sign to the next."""
 
-    def __init__(self, text: str, msgid: str, *, takes_attributes: bool) -> None:
+    def __init__(self, text: str, msgid: str, source_tokens: re.Pattern[str] | None) -> None:
         self._text = text
         self._msgid = msgid
-        self._source_tokens = compile_source_tokens(msgid, takes_attributes=takes_attributes)
+        self._source_tokens = source_tokens
         # Only these were compared with the source, so no link or tag is looked for at any other place.
         self._markup = {match.start(): match for match in TOKEN.finditer(text)}
         self._link_parts = _find_link_parts(self._markup.values())
@@ -94,7 +97,7 @@ class _Speller:
             if start in self._link_parts or markup.lastgroup in {"macro", "footnote", "tag", "attributes"}:
                 return markup.end(), self._escape_free_parts(markup[0])
             if markup["escape"]:
-                _, escaped = markup[0]
+                escaped = markup[0][1]
                 return markup.end(), markup[0] if escaped in "*_|" else _escape_all(escaped)
             if markup["code"]:
                 return markup.end(), self._spell_code(markup)

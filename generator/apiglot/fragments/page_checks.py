@@ -1,0 +1,31 @@
+"""Keep the results of `PageChecks` in the build cache, so that the process of a locale need not load the checks."""
+
+from collections.abc import Collection
+from functools import partial
+from pathlib import Path
+
+from apiglot.cache import CachedResults
+from apiglot.config import ConfigFile
+from apiglot.diagnostics.finding import Finding
+from apiglot.i18n.checks.page_refusals import PageChecks
+from apiglot.i18n.glossary.terms import Glossary
+from apiglot.i18n.po.entries import PoEntry
+
+
+class CachedPageChecks(PageChecks):
+    """Checks only the texts that are new since the last `save`."""
+
+    def __init__(
+        self, root: Path, config: ConfigFile, locale: str, glossary: Glossary, also: Collection[str] = ()
+    ) -> None:
+        super().__init__(config, locale, glossary, also)
+        name = "-".join(("page-checks", *also, locale))
+        self._results = CachedResults(root, name, list[Finding], self.shared_inputs)
+
+    def check_texts(self, entry: PoEntry) -> list[Finding]:
+        """Return the findings of an entry's texts, from the cache if it has them."""
+        return self._results.recall((entry.msgctxt, entry.msgid, entry.msgstr), partial(super().check_texts, entry))
+
+    def save(self) -> None:
+        """Store the results of the texts that were asked for."""
+        self._results.save()
