@@ -122,7 +122,7 @@ def test_the_pseudo_locale_keeps_footnotes_and_attributes(tmp_path):
     assert ["ţĥé ļíšţ"] == article.xpath("p/a[@class='wide']/text()")
 
 
-def test_the_preview_follows_the_catalog(tmp_path):
+def test_the_preview_follows_the_catalog_and_asks_for_sync_after_a_rename(tmp_path, capfd):
     project = create_guides(tmp_path, GUIDES)
     with serving("apiglot", "serve", "--locale", "uk", "--port", "{port}", cwd=project) as url:
         wait_for_text(f"{url}uk/guides/retries/", RETRY)
@@ -132,6 +132,11 @@ def test_the_preview_follows_the_catalog(tmp_path):
         wait_for_text(f"{url}uk/guides/retries/", "Повторюйте сміливо.")
         translate(project, {"Retries": "Повтори"})
         wait_for_text(f"{url}uk/guides/lockers/", "Повтори")
+        assert "is not in own_pages.po yet" not in capfd.readouterr().err
+
+        write_guides(project, {"lockers.md": None, "boxes.md": GUIDES["lockers.md"]})
+        wait_for_text(f"{url}uk/guides/boxes/", "Lockers")
+        assert "guides/boxes.md: is not in own_pages.po yet; run `apiglot sync`" in capfd.readouterr().err
 
 
 def compare_respelled(project, guides):

@@ -162,10 +162,11 @@ def _index_pages(messages: Iterable[PoEntry | Message]) -> dict[str, _Page]:
 
 def _select_texts_only_in(pages: Mapping[str, _Page], others: Mapping[str, _Page]) -> dict[str, _Page]:
     """Return the texts that the same page in `others` lacks."""
-    return {
-        context: {msgid: text for msgid, text in page.items() if msgid not in others.get(context, ())}
-        for context, page in pages.items()
-    }
+    selected = {}
+    for context, page in pages.items():
+        other = others.get(context, {})
+        selected[context] = {msgid: text for msgid, text in page.items() if msgid not in other}
+    return selected
 
 
 def _list_repeated_wordings(page: _Page) -> list[str]:
