@@ -1,6 +1,8 @@
 """A project with one hand-written kind, and a reviewer who edits its Ukrainian PO files as text."""
 
+import copy
 import json
+import shutil
 from contextlib import contextmanager
 
 import polib
@@ -21,6 +23,11 @@ class Hall:
         invoke("init", root, "--locales", f"en,{locale}")
         if settings:
             configure(root, translations=settings)
+
+    def copy(self, root):
+        twin = copy.copy(self)
+        twin.root = shutil.copytree(self.root, root)
+        return twin
 
     def run(self, *words):
         return run(self.root, *words)

@@ -23,9 +23,14 @@ OTHER_UK = "Дзвінок лунає двічі."
 BELL_WITH_OPENING = f"bell is {BELL[0].lower()}{BELL[1:]}"
 
 
+@pytest.fixture(scope="module")
+def template(tmp_path_factory):
+    return Hall(tmp_path_factory.mktemp("template") / "hall").release(bell=BELL, volume=KNOWN)
+
+
 @pytest.fixture
-def hall(tmp_path):
-    return Hall(tmp_path / "hall").release(bell=BELL, volume=KNOWN)
+def hall(template, tmp_path):
+    return template.copy(tmp_path / "hall")
 
 
 def prepare(hall, source):
@@ -218,6 +223,7 @@ def test_a_built_in_text_stays_withdrawn_until_its_correction_is_approved(hall):
 
 @pytest.mark.parametrize("locale", ["uk", "de"])
 @pytest.mark.parametrize("is_copied", [True, False])
+@pytest.mark.ci_each_value
 def test_a_doubt_hides_a_label_on_the_page_and_in_the_theme(tmp_path, locale, is_copied):
     hall = Hall(tmp_path / "hall", locale).release(bell=BELL)
     hall.run("update", "--review", "ui")

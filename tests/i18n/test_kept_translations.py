@@ -26,9 +26,14 @@ BUILT_IN = {
 }
 
 
+@pytest.fixture(scope="module")
+def template(tmp_path_factory):
+    return Hall(tmp_path_factory.mktemp("template") / "hall").release(bell=BELL, **BUILT_IN)
+
+
 @pytest.fixture
-def hall(tmp_path):
-    return Hall(tmp_path / "hall").release(bell=BELL, **BUILT_IN)
+def hall(template, tmp_path):
+    return template.copy(tmp_path / "hall")
 
 
 def test_emptied_copies_show_the_built_in_texts(hall):

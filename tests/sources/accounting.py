@@ -3,6 +3,7 @@
 import json
 import re
 from collections import Counter
+from functools import cached_property
 from typing import Any
 
 METHODS = ("get", "put", "post", "delete", "options", "head", "patch")
@@ -39,6 +40,10 @@ class RawDocument:
         }
 
     def operations(self) -> dict[tuple[str, str], dict[str, Any]]:
+        return self._operations
+
+    @cached_property
+    def _operations(self) -> dict[tuple[str, str], dict[str, Any]]:
         return {
             (path, method.upper()): operation
             for path, item in self.data["paths"].items()

@@ -39,6 +39,7 @@ def top(tmp_path, monkeypatch):
 
 @pytest.mark.parametrize("is_swagger", [False, True])
 @pytest.mark.parametrize("has_project", [False, True])
+@pytest.mark.ci_each_value
 def test_deleted_schema_that_is_still_referenced_fails(top, has_project, is_swagger):
     write_api(top, is_swagger=is_swagger)
     if has_project:
@@ -98,10 +99,10 @@ def test_new_reference_needs_a_type_that_is_documented_somewhere(top, ref, exit_
     commit(top)
     write_api(top, extra=ref)
 
-    assert exit_code == diff("HEAD", "api.json", "--settings", "settings.yml").exit_code
+    assert exit_code == diff("HEAD", "api.json", "--settings", "settings.yml", "--api-only").exit_code
 
     write(top, "settings.yml", f"links: {{'{ref.removeprefix(SCHEMAS)}': 'https://example.org/type'}}")
-    assert 0 == diff("HEAD", "api.json", "--settings", "settings.yml").exit_code
+    assert 0 == diff("HEAD", "api.json", "--settings", "settings.yml", "--api-only").exit_code
 
 
 @pytest.mark.parametrize("has_project", [False, True])
@@ -114,6 +115,7 @@ def test_new_reference_needs_a_type_that_is_documented_somewhere(top, ref, exit_
     ],
     ids=["parameter", "response", "body"],
 )
+@pytest.mark.ci_each_value
 def test_schema_of_the_same_name_does_not_excuse_a_broken_reference(top, addition, has_project):
     write_api(top)
     if has_project:

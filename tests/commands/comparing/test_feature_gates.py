@@ -12,7 +12,7 @@ NEEDS = "This field requires the {} feature gate to be enabled."
 @pytest.fixture
 def diff(tmp_path, apiglot):
     def compare(old, new):
-        result = apiglot("diff", save(tmp_path, old, "old.json"), save(tmp_path, new, "new.json"))
+        result = apiglot("diff", save(tmp_path, old, "old.json"), save(tmp_path, new, "new.json"), "--api-only")
         assert "field-removed" in result.stdout
         return result.exit_code
 

@@ -1,6 +1,7 @@
 """No build or export publishes a translation that would harm readers, or stops a project that `check` passes."""
 
 import re
+import shutil
 from contextlib import closing
 
 import polib
@@ -21,9 +22,14 @@ WITHDRAW = "flag it `fuzzy` and add the comment `# Doubtful:`"
 PAGE = "site/de/reference/light/lamp-v1/index.html"
 
 
+@pytest.fixture(scope="module")
+def template(tmp_path_factory):
+    return make_project(tmp_path_factory.mktemp("template"), "en,de", {"delay": ENGLISH})
+
+
 @pytest.fixture
-def project(tmp_path):
-    return make_project(tmp_path, "en,de", {"delay": ENGLISH})
+def project(template, tmp_path):
+    return shutil.copytree(template, tmp_path / "project")
 
 
 @pytest.mark.parametrize("build", [("build",), ("build", "--strict")], ids=" ".join)

@@ -2,6 +2,9 @@
 
 import json
 import re
+import shutil
+from collections.abc import Callable
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -38,7 +41,26 @@ def written(apiglot: Apiglot, project: Path, folder: Path, form: str, by: str = 
     words = ("--format", form, "--by", by, "--output", folder, "--locale", "en")
     result = apiglot("generate", "--project", project, *words)
     assert 0 == result.exit_code, result.stderr
+    return read_pages(folder)
+
+
+def read_pages(folder: Path) -> dict[str, str]:
     return {path.relative_to(folder).as_posix(): path.read_text(encoding="utf-8") for path in folder.rglob("*.md")}
+
+
+@pytest.fixture(scope="module")
+def export_sample(
+    apiglot: Apiglot, sample: Path, tmp_path_factory: pytest.TempPathFactory
+) -> Callable[[str, str], Path]:
+    """Returns the folder with the sample's export in a format and a division. Each is written once."""
+
+    @cache
+    def export(form: str, by: str) -> Path:
+        folder = tmp_path_factory.mktemp(form)
+        written(apiglot, sample, folder, form, by)
+        return folder
+
+    return export
 
 
 def names(tree: lxml.html.HtmlElement) -> set[str]:
@@ -47,12 +69,10 @@ def names(tree: lxml.html.HtmlElement) -> set[str]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("form", "by"), FORMS)
-def test_every_type_field_parameter_and_response_is_there(
-    sample: Path, tmp_path: Path, apiglot: Apiglot, form: str, by: str
-):
-    pages = written(apiglot, sample, tmp_path, form, by)
-    shown = "\n".join(read(text).text_content() for text in pages.values())
-    codes = set().union(*(names(read(text)) for text in pages.values()))
+def test_every_type_field_parameter_and_response_is_there(sample: Path, export_sample, form: str, by: str):
+    trees = [read(text) for text in read_pages(export_sample(form, by)).values()]
+    shown = "\n".join(tree.text_content() for tree in trees)
+    codes = set().union(*map(names, trees))
 
     for page in ProjectState(sample).outline.pages:
         if isinstance(page, (ResourcePage, DefinitionPage)):
@@ -65,8 +85,8 @@ def test_every_type_field_parameter_and_response_is_there(
 
 @pytest.mark.slow
 @pytest.mark.parametrize("by", ["kind", "group", "all"])
-def test_every_link_and_anchor_of_plain_markdown_resolves(sample: Path, tmp_path: Path, apiglot: Apiglot, by: str):
-    check_links({path: read(text) for path, text in written(apiglot, sample, tmp_path, "markdown", by).items()})
+def test_every_link_and_anchor_of_plain_markdown_resolves(export_sample, by: str):
+    check_links({path: read(text) for path, text in read_pages(export_sample("markdown", by)).items()})
 
 
 @pytest.fixture
@@ -102,8 +122,8 @@ def test_a_heavy_kind_is_whole_in_hugo(heavy: Path, tmp_path: Path, apiglot: Api
 
 
 @pytest.mark.slow
-def test_mkdocs_takes_plain_markdown_without_our_plugin(sample: Path, tmp_path: Path, apiglot: Apiglot):
-    written(apiglot, sample, tmp_path / "docs/api", "markdown")
+def test_mkdocs_takes_plain_markdown_without_our_plugin(export_sample, tmp_path: Path):
+    shutil.copytree(export_sample("markdown", "kind"), tmp_path / "docs/api")
     (tmp_path / "docs/index.md").write_text("# Home\n", encoding="utf-8")
     settings = {"site_name": "Mine", "validation": {"anchors": "warn"}, "markdown_extensions": ["tables"]}
     (tmp_path / "mkdocs.yml").write_text(yaml.safe_dump(settings), encoding="utf-8")
@@ -116,8 +136,8 @@ def test_mkdocs_takes_plain_markdown_without_our_plugin(sample: Path, tmp_path: 
 
 
 @pytest.mark.slow
-def test_hugo_takes_its_pages_without_a_warning(sample: Path, tmp_path: Path, apiglot: Apiglot):
-    written(apiglot, sample, tmp_path / "content", "hugo")
+def test_hugo_takes_its_pages_without_a_warning(export_sample, tmp_path: Path):
+    shutil.copytree(export_sample("hugo", "kind"), tmp_path / "content")
     pages = hugo(tmp_path)
 
     fields = pages["storage/csi-driver-v1/index.html"]
