@@ -32,6 +32,7 @@ def test_unfolded_resource_has_no_barrier_on_a_phone(opened: Opener):
 
 
 @pytest.mark.parametrize("scheme", SCHEMES)
+@pytest.mark.ci_cases(scheme=["dark"])
 def test_missing_page_has_no_barrier(opened: Opener, scheme: str):
     shown = opened(color_scheme=scheme).open_missing(f"uk/{MISSING}")
 
@@ -39,6 +40,7 @@ def test_missing_page_has_no_barrier(opened: Opener, scheme: str):
 
 
 @pytest.mark.parametrize("scheme", SCHEMES)
+@pytest.mark.ci_cases(scheme=["dark"])
 def test_search_has_no_barrier(opened: Opener, scheme: str):
     shown = opened(color_scheme=scheme).open(f"en/{RESOURCE}")
     shown.keyboard.press("/")
@@ -49,6 +51,7 @@ def test_search_has_no_barrier(opened: Opener, scheme: str):
 
 
 @pytest.mark.parametrize("scheme", SCHEMES)
+@pytest.mark.ci_cases(scheme=["dark"])
 def test_preview_of_a_type_has_no_barrier(opened: Opener, scheme: str):
     shown = opened(color_scheme=scheme).open(f"en/{RESOURCE}")
     shown.locator("dt a[href$='#ObjectMeta']").first.scroll_into_view_if_needed()
@@ -141,6 +144,7 @@ def test_nothing_moves_for_a_reader_who_asked_for_that(opened: Opener):
 
 
 @pytest.mark.parametrize("page", [RESOURCE, PRINT])
+@pytest.mark.ci_cases(page=[PRINT])
 def test_heading_levels_leave_none_out(opened: Opener, page: str):
     levels = (
         opened()

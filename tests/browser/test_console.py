@@ -391,6 +391,7 @@ def test_the_form_is_loaded_only_when_it_is_opened_and_is_small(tab, open_form):
 
 
 @pytest.mark.parametrize("scheme", SCHEMES)
+@pytest.mark.ci_cases(scheme=["dark"])
 def test_the_form_has_no_barriers_and_fits_a_phone(tabs, shop, api, scheme):
     with visiting(tabs, shop[1], viewport=PHONE, color_scheme=scheme) as tab:
         page = tab.open(ORDERS.replace("en/", "uk/"))

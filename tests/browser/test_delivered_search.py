@@ -16,6 +16,7 @@ def ask(browser, once):
 
 
 @pytest.mark.parametrize("locale", ["en", "uk", "ko"])
+@pytest.mark.ci_cases(locale=["en", "uk"])
 def test_the_name_of_a_badge_finds_its_meaning_and_then_the_reference(ask, locale):
     for answer in ask(locale, "deprecated", "required", "read-only", "immutable", "alpha"):
         assert answer.url.startswith("guides/reading/#")
@@ -23,6 +24,7 @@ def test_the_name_of_a_badge_finds_its_meaning_and_then_the_reference(ask, local
 
 
 @pytest.mark.parametrize("locale", ["en", "uk", "ko"])
+@pytest.mark.ci_cases(locale=["en"])
 def test_a_field_comes_before_the_change_that_mentions_its_value(ask, locale):
     value, release = ask(locale, "StorageHealthy", "1.38")
 
@@ -34,6 +36,7 @@ def test_a_field_comes_before_the_change_that_mentions_its_value(ask, locale):
 
 
 @pytest.mark.parametrize("locale", ["uk", "ko"])
+@pytest.mark.ci_cases(locale=["uk"])
 def test_an_english_topic_finds_translated_descriptions(ask, locale):
     pagination, *others = ask(locale, "pagination", "encryption", "ownership", "username", "latency")
 

@@ -263,6 +263,7 @@ def test_badges_are_those_of_the_path(data, once, browser):
 
 
 @pytest.mark.parametrize("width", [390, 1280])
+@pytest.mark.ci_cases(width=[390])
 def test_the_path_bar_breaks_no_name(opened, width):
     tab = opened(viewport={"width": width, "height": 720})
     page = tab.open("uk/reference/storage/storage-class-v1/#path=allowVolumeExpansion")

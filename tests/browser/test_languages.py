@@ -70,6 +70,7 @@ def test_address_without_a_version_leads_to_the_newest(opened: Opener):
     ("locale", "words"),
     [("en", "Page not found"), ("uk", "Сторінку не знайдено"), ("ko", "페이지를 찾을 수 없음")],
 )
+@pytest.mark.ci_cases(locale=["en", "uk"])
 def test_missing_page_speaks_the_language_of_its_address(opened: Opener, locale: str, words: str):
     tab = opened(locale="fr")
     shown = tab.open_missing(f"{locale}/reference/no/such/page/")

@@ -49,6 +49,7 @@ def test_nothing_is_wider_than_the_screen(opened: Opener, locale: str, page: str
 
 
 @pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.ci_cases(locale=["uk"])
 def test_name_of_the_site_is_whole_on_a_phone(opened: Opener, locale: str):
     name = opened(viewport=PHONE).open(f"{locale}/").locator(".md-header__topic .md-ellipsis").first
 
@@ -66,6 +67,7 @@ def test_long_name_breaks_between_its_words(opened: Opener):
 
 
 @pytest.mark.parametrize("width", [1280, 360])
+@pytest.mark.ci_cases(width=[360])
 def test_path_of_an_operation_breaks_between_its_parts(opened: Opener, width: int):
     shown = opened(viewport={"width": width, "height": 760}).open(f"en/{LONG_NAME}")
     paths = [path.evaluate(LINES) for path in shown.locator("td:nth-child(2) code:nth-child(2)").all()]
@@ -86,6 +88,7 @@ def test_tree_of_fields_has_room_for_a_path_on_a_phone(opened: Opener, locale: s
 
 
 @pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.ci_cases(locale=["uk"])
 def test_numbers_of_translation_are_seen_without_scrolling_on_a_phone(opened: Opener, locale: str):
     boxes = opened(viewport=PHONE).open(f"{locale}/coverage/").locator(".md-typeset__scrollwrap")
 
@@ -127,6 +130,7 @@ def test_text_without_a_translation_says_its_language(opened: Opener):
 
 
 @pytest.mark.parametrize("width", [1280, 360])
+@pytest.mark.ci_cases(width=[1280])
 def test_parameters_fold_to_two_lines_except_on_paper(opened: Opener, width: int):
     shown = opened(viewport={"width": width, "height": 900}).open(f"uk/{RESOURCE}")
     texts = shown.locator("dt.param + dd summary:visible")
@@ -236,6 +240,7 @@ def test_the_guides_two_columns_cut_no_formula(opened: Opener):
 
 
 @pytest.mark.parametrize("width", [1440, 360])
+@pytest.mark.ci_cases(width=[360])
 def test_a_table_breaks_no_name_inside_a_word(opened: Opener, width: int):
     shown = opened(viewport={"width": width, "height": 760}).open("en/guides/settings/")
     names = shown.locator("td:first-child code").evaluate_all(f"names => names.map({LINES})")

@@ -21,6 +21,7 @@ def site_folder(project: Path, address: str) -> Path:
 
 
 @pytest.mark.parametrize("page", [each for each in PAGE_TYPES.values() if each != PRINT])
+@pytest.mark.ci_cases(page=["", RESOURCE, PAGE_TYPES["guide"], PAGE_TYPES["coverage"]])
 def test_page_leads_to_its_markdown(opened: Opener, page: str):
     tab = opened()
     link = tab.open(f"uk/{page}").locator("a[rel=alternate][type='text/markdown']")

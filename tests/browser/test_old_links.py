@@ -44,6 +44,7 @@ def test_the_old_url_forwards(tab, anchor, target):
     tab.page.wait_for_url(lambda url: url.endswith(target))
 
 
+@pytest.mark.ci_cases(tab=["material"])
 def test_a_type_without_a_counterpart_stays_on_the_list(tab):
     tab.page.goto(f"{tab.host}api/spec/#lights.example.org/v1.Switch", wait_until="commit")
 

@@ -62,6 +62,7 @@ def test_page_has_no_barrier_and_opens_without_trouble(opened: Opener, page: str
 
 
 @pytest.mark.parametrize("scheme", SCHEMES)
+@pytest.mark.ci_cases(scheme=["dark"])
 def test_notice_of_a_deprecated_version_has_no_barrier(opened: Opener, scheme: str):
     shown = opened(color_scheme=scheme).open(f"en/{DEPRECATED}")
 

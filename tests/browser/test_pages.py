@@ -30,6 +30,7 @@ def test_page_opens_without_trouble(opened: Opener, locale: str, page: str):
 
 
 @pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.ci_cases(locale=["uk"])
 def test_missing_page_asks_for_nothing_else_that_is_missing(opened: Opener, locale: str):
     tab = opened()
     tab.open_missing(f"{locale}/{MISSING}", "networkidle")

@@ -110,6 +110,7 @@ def test_landmarks_have_names_of_their_own(opened: Opener):
 
 
 @pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.ci_cases(locale=["uk"])
 def test_groups_stand_for_the_search_without_script(opened: Opener, locale: str):
     tab = opened(java_script_enabled=False, viewport=DESK)
     shown = tab.open(f"{locale}/{RESOURCE}")

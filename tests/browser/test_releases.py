@@ -81,6 +81,7 @@ def test_selected_field_names_its_gate_once(tab):
 
 
 @pytest.mark.parametrize("width", [360, 520])
+@pytest.mark.ci_cases(width=[360])
 def test_chosen_release_is_readable_on_a_phone(tab, width):
     page = tab.open(f"{POD}#only=1.30")
     resize(page, {"width": width, "height": 760})

@@ -141,6 +141,7 @@ def test_a_value_stays_with_its_label_if_only_some_labels_are_translated(tab):
 
 
 @pytest.mark.parametrize("url", [f"he/{WIDGET}", f"fa/{WIDGET}", "he/reference/operations/washes/"])
+@pytest.mark.ci_cases(url=[f"fa/{WIDGET}", "he/reference/operations/washes/"])
 def test_the_field_tree(tab, url):
     page = tab.open(url, "networkidle")
     limit, labels = (page.locator(f"[role=treeitem][data-path$='{name}']").first for name in ("limit", "labels"))

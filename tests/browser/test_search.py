@@ -76,6 +76,7 @@ def fresh(opened: Opener) -> Searchable:
 
 @pytest.mark.parametrize("locale", LOCALES)
 @pytest.mark.parametrize("query", ["attachRequired", "attachrequired", "attach required", "attachReq"])
+@pytest.mark.ci_each_value
 def test_field_itself_comes_first_by_its_name_and_by_its_parts(searchable: Searchable, locale: str, query: str):
     tab = searchable(locale)
     found = results(tab.page, query)
@@ -86,6 +87,7 @@ def test_field_itself_comes_first_by_its_name_and_by_its_parts(searchable: Searc
 
 @pytest.mark.parametrize("locale", LOCALES)
 @pytest.mark.parametrize("query", ["csidriver", "CSI driver", "CSIDriver", "csi-driver", "csidrivers"])
+@pytest.mark.ci_each_value
 def test_kind_comes_first_by_its_name_and_by_its_parts(searchable: Searchable, locale: str, query: str):
     found = results(searchable(locale).page, query)
 
@@ -108,6 +110,7 @@ def test_kind_comes_first_by_its_name_and_by_its_parts(searchable: Searchable, l
         ("atachRequired", FIELD),
     ],
 )
+@pytest.mark.ci_each_value
 def test_everything_with_an_anchor_is_found(searchable: Searchable, locale: str, query: str, place: str):
     assert place == results(searchable(locale).page, query).best()
 
@@ -121,6 +124,7 @@ def test_operation_is_found_by_its_title(searchable: Searchable, locale: str, wo
 
 @pytest.mark.parametrize("locale", LOCALES)
 @pytest.mark.parametrize("query", ["create csidriver", "Create CSIDrivers", "csidriver create"])
+@pytest.mark.ci_each_value
 def test_operation_is_found_by_its_english_title_in_every_locale(searchable: Searchable, locale: str, query: str):
     assert f"{DRIVER}#create" == results(searchable(locale).page, query).best()
 
@@ -142,6 +146,7 @@ def test_results_are_grouped_by_page(searchable: Searchable):
 
 
 @pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.ci_cases(locale=["uk"])
 def test_query_without_an_answer_says_so_in_the_readers_language(searchable: Searchable, locale: str):
     tab = searchable(locale)
     found = results(tab.page, "qqqqqqqq")

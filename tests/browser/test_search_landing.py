@@ -60,6 +60,7 @@ def find_row(page):
 
 
 @pytest.mark.parametrize("query", ["flameLimit", "flame limit", "burner.flameLimit"])
+@pytest.mark.ci_cases(query=["flameLimit", "burner.flameLimit"])
 def test_field_that_is_found_by_name_opens_in_the_tree_below_its_path(tab, query):
     page = tab.open("en/")
 
@@ -95,6 +96,7 @@ def test_quoted_sentence_comes_into_view(tab, start, query, description):
 
 @pytest.mark.parametrize("locale", WITHOUT_TREE)
 @pytest.mark.parametrize("query", ["flameLimit", "kiln flameLimit", "burner.flameLimit"])
+@pytest.mark.ci_each_value
 def test_field_opens_in_the_list_on_a_page_without_a_tree(tab, locale, query):
     page = tab.open(f"{locale}/")
 
@@ -118,6 +120,7 @@ def test_field_opens_in_the_table_of_an_override(tabs, tmp_path):
 
 @pytest.mark.parametrize("start", ["", KILN])
 @pytest.mark.parametrize("hidden", [".apiglot .fields", "[role=tree]"])
+@pytest.mark.ci_each_value
 def test_field_opens_in_the_list_if_a_style_sheet_hides_the_tree(tab, start, hidden):
     rule = f"{hidden} {{ display: none !important; }}"
     tab.page.route("**/reference.css*", lambda route: route.fulfill(body=rule, content_type="text/css"))

@@ -207,7 +207,7 @@ def test_enter_opens_a_nested_field_inside_its_alternative(opened, address):
 
 @pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")
 @pytest.mark.parametrize("name", DOCUMENTS)
-@pytest.mark.ci_cases(name=["museum", "petstore"])
+@pytest.mark.ci_cases(name=["museum"])
 def test_tasks_on_real_documents(once, data, name):
     table = Path(__file__).with_name("rest_queries") / f"{name}.tsv"
     site = build_real_site(once, data, DOCUMENTS[name])

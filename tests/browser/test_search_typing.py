@@ -169,6 +169,7 @@ def press(page, code, key):
 
 
 @pytest.mark.parametrize(("code", "key"), [("Slash", "."), ("KeyS", "і"), ("KeyS", "ㄴ"), ("KeyS", "Process")])
+@pytest.mark.ci_cases(key=[".", "і", "Process"])
 def test_shortcut_opens_the_search_on_another_layout_and_then_types(opened, code, key):
     tab = opened()
     ready(tab.open(f"uk/{DRIVER}"))

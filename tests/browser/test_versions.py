@@ -73,6 +73,7 @@ def test_the_header_does_not_break_the_name_of_a_kind(visit):
 
 
 @pytest.mark.parametrize("width", [320, 390, 1280])
+@pytest.mark.ci_cases(width=[320, 1280])
 def test_the_version_switcher_keeps_the_place(visit, width):
     visit.set_viewport_size({"width": width, "height": 300})
     visit.goto(f"1.1/uk/{PAGE}")

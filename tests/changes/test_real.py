@@ -109,6 +109,7 @@ def test_the_way_back_is_the_mirror(models: dict[str, Api], found: list[Change])
 
 
 @pytest.mark.parametrize("seed", range(2))
+@pytest.mark.ci_cases(seed=[0])
 def test_a_document_against_itself_is_no_change_after_any_shuffle(
     texts: dict[str, bytes], models: dict[str, Api], seed: int
 ):

@@ -200,6 +200,7 @@ def assert_are_kept(project, lines):
 
 @pytest.mark.parametrize("is_clone", [False, True], ids=["same folder", "new clone"])
 @pytest.mark.parametrize("output", [output for output in OUTPUTS if output.name not in DISPOSABLE], ids=str)
+@pytest.mark.ci_each_value
 def test_an_edit_of_an_output_is_kept(project, output, is_clone):
     output.produce(project)
     if is_clone:

@@ -89,6 +89,7 @@ def test_a_file_that_is_only_copied_can_have_any_size(tmp_path):
 @pytest.mark.slow
 @pytest.mark.parametrize("command", ["check", "build"])
 @pytest.mark.parametrize("value", ["[" * 100_000 + "]" * 100_000, "- " * 100_000], ids=["brackets", "dashes"])
+@pytest.mark.ci_each_value
 def test_deeply_nested_front_matter_is_refused(site, command, value):
     (site / "docs/en/fees.md").write_text(f"---\na:\n {value}\n---\n# Fees\n")
 

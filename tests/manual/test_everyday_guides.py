@@ -237,6 +237,7 @@ def test_a_reworded_sentence_keeps_its_translations(reader: Reader, page: str):
 
 @pytest.mark.data
 @pytest.mark.parametrize(("page", "locale"), [("en", "uk"), ("ko", "ko")])
+@pytest.mark.ci_cases(page=["en"])
 def test_the_built_in_translations_of_a_kind_are_reviewed(data: Path, tmp_path: Path, page: str, locale: str):
     review, accept = read_section("reviewing", "review", page)
     reader = Reader(tmp_path, in_process=True)

@@ -5,7 +5,6 @@ from apiglot.project import Project
 from tests.support.command_line import run_apiglot
 
 SMALL_DOCUMENTS = ("rest/museum.yaml", "rest/petstore.yaml", "rest/starter/openapi.yaml")
-CI_DOCUMENTS = (*SMALL_DOCUMENTS, "rest-large/docker.yaml", "rest-large/qdrant.json")
 CORE_DOCUMENTS = (
     *SMALL_DOCUMENTS,
     "rest-large/docker.yaml",

@@ -8,7 +8,7 @@ from apiglot.sources import InputFile
 
 from tests.rest import oracle
 from tests.rest.bodies import STRING, build_samples, ref, requiring
-from tests.rest.documents import CI_DOCUMENTS, CORE_DOCUMENTS
+from tests.rest.documents import CORE_DOCUMENTS, SMALL_DOCUMENTS
 from tests.sources.build import SPECS, api
 
 
@@ -37,7 +37,7 @@ def check_every_body(path):
 @pytest.mark.slow
 @pytest.mark.data
 @pytest.mark.parametrize("name", CORE_DOCUMENTS)
-@pytest.mark.ci_cases(name=CI_DOCUMENTS)
+@pytest.mark.ci_cases(name=SMALL_DOCUMENTS)
 def test_an_independent_validator_agrees_on_every_sample_of_a_real_document(data, name):
     origins = check_every_body(data / name)
 

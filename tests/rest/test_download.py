@@ -319,6 +319,7 @@ def test_a_build_from_standard_input_offers_a_copy_although_the_api_has_no_overv
 @pytest.mark.data
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["rest/museum.yaml", "rest/petstore.yaml", "rest-wide/netlify.yaml", "rest/starter"])
+@pytest.mark.ci_cases(name=["rest/museum.yaml", "rest/starter"])
 def test_the_copy_of_a_real_document_is_valid_and_has_its_operations(data, tmp_path, name):
     project = Project.from_sources(data / name)
 

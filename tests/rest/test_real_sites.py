@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.rest.documents import CI_DOCUMENTS, build_real_site
+from tests.rest.documents import SMALL_DOCUMENTS, build_real_site
 from tests.rest.pages import OK, describe_api, json_body
 from tests.rest.walk import walk_site
 
@@ -16,7 +16,7 @@ MAX_PAGE, MAX_SITE = 800_000, 100_000_000
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [*SMALL, *(f"rest-large/{name}" for name in LARGE)])
-@pytest.mark.ci_cases(name=CI_DOCUMENTS)
+@pytest.mark.ci_cases(name=SMALL_DOCUMENTS)
 def test_every_description_is_intact_at_its_own_place(once, data, name):
     site = build_real_site(once, data, name)
 

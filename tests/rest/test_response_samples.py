@@ -10,7 +10,7 @@ from apiglot.sources import InputFile
 
 from tests.rest import oracle
 from tests.rest.bodies import INTEGER, STRING, XML, build_samples, load, ref, requiring
-from tests.rest.documents import CI_DOCUMENTS, CORE_DOCUMENTS
+from tests.rest.documents import CORE_DOCUMENTS, SMALL_DOCUMENTS
 from tests.rest.pages import describe_api, json_body, render, text_of
 
 
@@ -167,7 +167,7 @@ def check_responses(path):
 @pytest.mark.slow
 @pytest.mark.data
 @pytest.mark.parametrize("name", CORE_DOCUMENTS)
-@pytest.mark.ci_cases(name=CI_DOCUMENTS)
+@pytest.mark.ci_cases(name=SMALL_DOCUMENTS)
 def test_no_real_response_lacks_a_top_level_field_or_its_authors_example(data, name):
     count, faults = check_responses(data / name)
 

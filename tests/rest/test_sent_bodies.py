@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from tests.rest import oracle
 from tests.rest.bodies import FILE, FORM, MULTIPART, STRING, requiring
-from tests.rest.documents import CI_DOCUMENTS, CORE_DOCUMENTS
+from tests.rest.documents import CORE_DOCUMENTS, SMALL_DOCUMENTS
 from tests.rest.printed_samples import print_command
 from tests.rest.receiver import FILE_CONTENT, parse_body, receive
 from tests.sources.build import SPECS, api, document
@@ -83,7 +83,7 @@ def check_document(path, receiver):
 @pytest.mark.slow
 @pytest.mark.data
 @pytest.mark.parametrize("name", CORE_DOCUMENTS)
-@pytest.mark.ci_cases(name=CI_DOCUMENTS)
+@pytest.mark.ci_cases(name=SMALL_DOCUMENTS)
 def test_every_command_of_a_real_document_sends_a_valid_body(data, name, receiver):
     counts = check_document(data / name, receiver)
 

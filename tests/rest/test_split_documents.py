@@ -110,6 +110,7 @@ def create_project(folder, seed, arrange):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
+@pytest.mark.ci_cases(seed=[0])
 def test_pages_equal_those_of_the_single_file(tmp_path, seed):
     pages = []
     for arrange in (keep_whole, split_document):
@@ -124,6 +125,7 @@ def test_pages_equal_those_of_the_single_file(tmp_path, seed):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(12))
+@pytest.mark.ci_cases(seed=range(3))
 def test_verdicts_equal_those_of_the_single_file_and_name_the_changed_lines(apiglot, tmp_path, monkeypatch, seed):
     monkeypatch.chdir(tmp_path)
     verdicts = []

@@ -13,8 +13,8 @@ from apiglot.sources import import_documents, parse_selector
 from tests.sources.accounting import RawDocument, constraints, expression, words
 from tests.sources.real import document, imported
 
-pytestmark = pytest.mark.data
 DOCUMENTS = ["openapi/kubernetes-1.36-swagger.json", "openapi/kubernetes-1.35-swagger.json"]
+pytestmark = [pytest.mark.data, pytest.mark.ci_cases(relative=DOCUMENTS[:1])]
 
 
 @pytest.fixture(params=DOCUMENTS)

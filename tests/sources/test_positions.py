@@ -45,6 +45,7 @@ def test_positions_lead_through_references_and_inheritance(tmp_path):
 @pytest.mark.slow
 @pytest.mark.data
 @pytest.mark.parametrize("name", ["rest/starter/openapi.yaml", "rest-large/docker.yaml", "rest-large/qdrant.json"])
+@pytest.mark.ci_cases(name=["rest/starter/openapi.yaml"])
 def test_tracing_changes_no_part_and_locates_every_field(data, name):
     positions = trace_documents(read(data / name), Limits())
 

@@ -118,6 +118,7 @@ def test_other_data_in_lfs_may_change(bakery):
 
 @pytest.mark.parametrize("source", ["spec", "spec/api.json"])
 @pytest.mark.parametrize("stored", ["spec/api.json", "spec/loaf.yaml"])
+@pytest.mark.ci_each_value
 def test_lfs_hides_no_change_of_a_referenced_file(empty, stored, source):
     paths = {"/loaf": {"get": {"responses": {"200": json_body({"$ref": "loaf.yaml"})}}}}
     write(empty, "spec/api.json", json.dumps(describe_api(paths)))

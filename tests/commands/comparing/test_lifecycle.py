@@ -61,6 +61,7 @@ def test_deprecated_removal_is_named_and_still_fails_by_default(empty, build):
         ({"description": "Deprecated: use size."}, False),
     ],
 )
+@pytest.mark.ci_each_value
 def test_policy_accepts_a_removal_only_when_it_is_due(empty, build, marks, passes):
     save_api(empty, build(marks))
     write_api(empty, build(None))

@@ -406,6 +406,7 @@ def allow_announced(*settings):
         ("", "", ["--depth=1"], "error"),
     ],
 )
+@pytest.mark.ci_each_value
 def test_announcement_counts_once_users_have_it(history, judge, kind, case):
     tag, setting, clone, expected = case
     history.add(400, announce({}), "v1.0.0")

@@ -58,6 +58,7 @@ def test_merged_entry_does_not_accept_the_same_break_in_other_operations(empty, 
 
 @pytest.mark.parametrize("kind", BREAKS)
 @pytest.mark.parametrize("broken", [NAMES[:1], NAMES])
+@pytest.mark.ci_each_value
 def test_every_format_names_the_operations(empty, kind, broken):
     save_api(empty, break_paths(kind=kind))
     write_api(empty, break_paths(*broken, kind=kind))

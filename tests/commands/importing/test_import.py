@@ -303,6 +303,7 @@ def test_an_unknown_key_in_a_model_file_names_file_line_and_pointer(imported: Pa
     assert "plurall" in result.stderr
 
 
+@pytest.mark.repeats("test_importing_twice_changes_nothing", "test_the_document_of_1_36_holds_what_is_known_of_it")
 def test_importing_the_whole_of_kubernetes_leaves_nothing_out(project: Path, data: Path, apiglot: Apiglot):
     document = data / "openapi" / "kubernetes-1.36-swagger.json"
 

@@ -50,6 +50,7 @@ def run(project, folder):
 @pytest.mark.slow
 @pytest.mark.parametrize("stored", ["today", "0.3.0", "0.2.0"])
 @pytest.mark.parametrize("command", [("clone", "."), ("worktree", "add")])
+@pytest.mark.ci_each_value
 def test_a_removed_kind_fails_the_diff_in_a_checkout_with_another_name(apiglot, tmp_path, command, stored):
     first = write(tmp_path / "first", {"crds/lamp.yaml": LAMP, "crds/fan.yaml": FAN})
     git(first, "init", "-b", "main")

@@ -375,6 +375,7 @@ def test_a_project_without_a_layout_gets_a_hint_if_compact_would_halve_it(
 @pytest.mark.parametrize(
     ("crds", "reference"), [("cnpg/crds", "cnpg.md"), ("bench/external-secrets", "external-secrets.md")]
 )
+@pytest.mark.ci_cases(crds=["cnpg/crds"])
 def test_a_real_export_is_at_most_three_times_its_present_reference(
     data: Path, tmp_path: Path, crds: str, reference: str
 ):

@@ -240,6 +240,7 @@ def write_page(folder, kind, text):
 
 @pytest.mark.parametrize("texts", [(DELETED, FIRED), (DELETED, NAME), (NAME, FIRED)])
 @pytest.mark.parametrize("runs", [["de"], ["de/Kiln.md", "de/Shelf.md"]])
+@pytest.mark.ci_each_value
 def test_the_places_of_pages_keep_their_translations_also_page_by_page(run, texts, runs):
     schema = {"type": "object", "properties": {"name": {"type": "string", "description": NAME}}}
     save("en.json", describe({"a": "Lists."}) | {"components": {"schemas": {"Kiln": schema, "Shelf": schema}}})
@@ -306,7 +307,7 @@ def compose_api(choose):
 
 
 @pytest.mark.parametrize("seed", range(4))
-@pytest.mark.ci_cases(seed=[0, 1])
+@pytest.mark.ci_cases(seed=[0])
 def test_every_place_has_its_own_translation_or_its_source_text(run, seed):
     chance, nouns, shown = Random(seed), [], {}
 

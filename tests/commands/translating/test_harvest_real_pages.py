@@ -73,6 +73,7 @@ def page(locale: str, name: str) -> tuple[str, str]:
 
 
 @pytest.mark.parametrize("locale", PAGES)
+@pytest.mark.repeats("test_every_text_comes_back_to_its_message", "test_most_unchanged_words_are_taken")
 def test_no_translation_stands_under_a_wrong_message(kubernetes: Path, documents: tuple[Document, ...], locale: str):
     english: dict[str, list[tuple[str, str]]] = {}
     checked, wrong = 0, []
@@ -97,6 +98,7 @@ def test_no_translation_stands_under_a_wrong_message(kubernetes: Path, documents
 
 
 @pytest.mark.parametrize("locale", PAGES)
+@pytest.mark.repeats("test_the_report_says_what_became_of_each_text", "test_most_unchanged_words_are_taken")
 def test_nearly_every_text_of_a_page_is_imported_or_reported(
     kubernetes: Path, documents: tuple[Document, ...], locale: str
 ):
@@ -139,6 +141,7 @@ def test_a_translated_definition_is_taken_by_its_tree(data: Path, apiglot: Apigl
     assert json.loads(done.stdout)["summary"]["texts"] >= sum(bool(translation) for _, translation in pairs)
 
 
+@pytest.mark.repeats("test_the_share_counts_fields_that_a_print_view_lacks", "test_most_unchanged_words_are_taken")
 def test_both_print_views_speak_of_the_same_places(kubernetes: Path):
     """The Korean one shows one kind of the six, in another way of copying tables."""
     (korean,) = report(kubernetes, "ko")["pages"]

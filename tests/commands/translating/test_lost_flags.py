@@ -12,6 +12,7 @@ from tests.support.git_commands import git
     [("is never cold", [], "error"), ("stays cold", [], "warning"), ("is never cold", ["negation-missing"], "warning")],
 )
 @pytest.mark.parametrize("is_committed", [True, False])
+@pytest.mark.ci_each_value
 def test_lost_flags_fail_only_if_a_text_has_another_meaning(tmp_path, wording, ignored, severity, is_committed):
     before = {f"shelf{number}": f"Shelf {number} is cold." for number in range(3)}
     project = make_project(tmp_path, "en,de", before)

@@ -64,6 +64,7 @@ def rearrange(paragraphs, chance):
 
 
 @pytest.mark.parametrize("seed", range(2))
+@pytest.mark.ci_cases(seed=[0])
 def test_the_export_equals_a_rearranged_translation_and_no_outdated_text_is_published(run, seed):
     chance = Random(seed)
     steps = {f"op{number}": chance.sample(range(10, 90), chance.randint(3, 6)) for number in range(25)}

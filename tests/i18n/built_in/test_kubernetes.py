@@ -54,7 +54,7 @@ def cnpg(data):
 @pytest.mark.parametrize("release", RELEASES)
 @pytest.mark.parametrize("locale", LOCALES)
 @pytest.mark.usefixtures("data")
-@pytest.mark.ci_cases(release=[RELEASES[0], *RELEASES[-2:]])
+@pytest.mark.ci_cases(release=[RELEASES[0], RELEASES[-1]])
 def test_no_page_has_english_left(load_release, release, locale):
     languages = load_release(release).languages
     document = build_document(load_release(release), locale)

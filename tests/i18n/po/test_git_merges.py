@@ -376,6 +376,7 @@ def read_stored_text(project, english):
 
 @pytest.mark.parametrize("command", ["merge --squash translator", "cherry-pick translator"])
 @pytest.mark.parametrize("releases", [[NEVER], [NEVER, "Something else."]], ids=["reworded", "reworded twice"])
+@pytest.mark.ci_each_value
 def test_a_rewording_conflicts_with_a_wrapped_translation_of_the_old_english(tmp_path, command, releases):
     project = make_project(tmp_path, "en,de", FIRST | {"door": MAY, "lid": f"Like the door: {MAY}"} | LAST)
     translate_on_a_branch(project, tmp_path)

@@ -200,6 +200,7 @@ def test_file_name_does_not_count_if_the_fields_are_newer(tmp_path):
 @pytest.mark.slow
 @pytest.mark.parametrize("only", [(), ("--only", "storage.k8s.io")])
 @pytest.mark.parametrize("source", [(), ("--source", "kubernetes-1.35-swagger.json")])
+@pytest.mark.ci_each_value
 def test_home_page_names_the_release_of_a_newer_file(tmp_path, only, source):
     write_files(tmp_path, {"apiglot.yml": "{}"})
     for release, naming in ((35, ()), (36, source)):

@@ -85,5 +85,6 @@ def test_a_slip_that_validators_refuse_is_corrected_without_a_breaking_change(tm
 
 @pytest.mark.data
 @pytest.mark.parametrize("name", CORPUS)
+@pytest.mark.ci_cases(name=list(CORPUS)[:2])
 def test_a_real_document_survives(tmp_path, name):
     assert CORPUS[name] == list_differences(require_data(f"corpus/{name}.json"), tmp_path)

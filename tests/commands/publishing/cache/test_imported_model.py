@@ -45,7 +45,7 @@ def test_the_cached_model_equals_the_files(tmp_path, source):
         "rest-large/qdrant.json",
     ],
 )
-@pytest.mark.ci_cases(name=["rest/museum.yaml", "rest/petstore.yaml", "openapi/kubernetes-1.36-swagger.json"])
+@pytest.mark.ci_cases(name=["rest/museum.yaml"])
 def test_the_cached_model_of_a_real_document_equals_the_files(tmp_path, data, name):
     sources = sorted((data / name).glob("*.yaml")) if name == "crds" else [data / name]
 

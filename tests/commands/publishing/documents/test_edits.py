@@ -347,6 +347,7 @@ SORTED, FREE = "The list is sorted by name.", "It has only free berths."
 
 @pytest.mark.parametrize("is_clone", [False, True], ids=["without git", "new clone"])
 @pytest.mark.parametrize("indent", [None, 2], ids=["one line", "indented"])
+@pytest.mark.ci_each_value
 def test_an_outdated_text_on_the_line_of_an_edit_is_not_harvested(run, indent, is_clone):
     start(run, {"api.json": json.dumps(yaml.safe_load(ENGLISH), indent=indent)}, "api.{locale}.json")
     translate(SORTED, "Die Liste ist nach Namen geordnet.")
@@ -367,6 +368,7 @@ def test_an_outdated_text_on_the_line_of_an_edit_is_not_harvested(run, indent, i
 
 @pytest.mark.parametrize("added", ["Im Winter ist der Hafen geschlossen.", "- Im Winter geschlossen"])
 @pytest.mark.parametrize("before", ["Die Liste ist", "Sie enthält"])
+@pytest.mark.ci_each_value
 def test_corrections_beside_an_added_paragraph_are_accepted(harbour, before, added):
     translate(SORTED, "Die Liste ist nach Namen geordnet.")
     translate(FREE, "Sie enthält nur leere Liegeplätze.")

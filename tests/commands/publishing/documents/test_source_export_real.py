@@ -83,6 +83,7 @@ def assert_only_prose_changes(source: Path, folder: Path) -> None:
         "crds/kueue_clusterqueues.yaml",
     ],
 )
+@pytest.mark.ci_cases(name=["rest/museum.yaml", "rest/starter", "crds/kueue_clusterqueues.yaml"])
 def test_only_prose_changes(data: Path, tmp_path: Path, name: str) -> None:
     assert_only_prose_changes(data / name, tmp_path)
 
