@@ -2,12 +2,8 @@
 
 import pytest
 from apiglot.harvest.own_pages.differences import describe_mismatch, find_drift, has_displaced_blocks
-from apiglot.harvest.own_pages.texts import split_texts
-from apiglot.listing.files import split_page
 
-
-def split(text):
-    return split_texts("fees.md", text.encode(), *split_page(text.encode()))
+from tests.harvest.own_pages import split
 
 
 @pytest.mark.parametrize(

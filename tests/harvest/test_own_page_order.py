@@ -4,7 +4,7 @@ import pytest
 from apiglot.harvest.own_pages.differences import describe_mismatch, has_displaced_blocks
 from apiglot.harvest.own_pages.order import find_unproven_blocks
 
-from tests.harvest.test_own_page_differences import split
+from tests.harvest.own_pages import split
 
 WORDS = {
     "Water": "Вода", "Cloth": "Тканина", "Alcohol": "Спирт", "Tool": "Засіб", "Use": "Дія", "Wipe": "Витріть",
