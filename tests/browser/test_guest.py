@@ -36,6 +36,7 @@ def find_row(page, path):
 @each_site
 @pytest.mark.parametrize("url", [LAMP, "guides/tls/"], ids=["page", "directive"])
 @pytest.mark.ci_each_value
+@pytest.mark.ci_cases(host=["zensical", "i18n"])
 def test_a_click_opens_a_nested_field_in_place(tab, prefix, text, url):
     page = tab.open(prefix + url)
 
@@ -60,6 +61,7 @@ def test_the_hosts_search_finds_a_field_in_the_language_of_the_page(tab, host, p
 
 
 @pytest.mark.parametrize("host", ["material", "readthedocs"])
+@pytest.mark.ci_cases(host=["readthedocs"])
 def test_a_notice_names_a_field_that_is_absent(tab):
     page = tab.open(f"{LAMP}#path=spec.tls.hsmSlot")
     notice = page.locator(".fields-absent")

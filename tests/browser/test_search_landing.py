@@ -86,6 +86,7 @@ def test_result_returns_to_the_field_that_is_already_selected(tab):
 @pytest.mark.parametrize(
     ("query", "description"), [("soot chimney", "dt + dd"), ("flameLimit chimney", "[aria-selected]")]
 )
+@pytest.mark.ci_each_value
 def test_quoted_sentence_comes_into_view(tab, start, query, description):
     page = tab.open(f"en/{start}")
 
