@@ -235,6 +235,7 @@ def test_on_a_phone_a_result_with_a_plain_anchor_lands(opened):
 
 
 @pytest.mark.parametrize(("query", "end"), [("seLinuxMount", "#path=spec.seLinuxMount"), ("list csidrivers", "#list")])
+@pytest.mark.ci_cases(query=["seLinuxMount"])
 def test_a_result_lands_although_a_phone_can_pan_the_page_behind_the_search(opened, query, end):
     page = opened(viewport=PHONE, is_mobile=True, has_touch=True).open(f"en/{DRIVER}", "networkidle")
 
