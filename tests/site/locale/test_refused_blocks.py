@@ -77,6 +77,15 @@ def test_the_settings_can_accept_an_error(project, checks):
     assert {"Care", HEAT, CALL} == list_shown(project, "care.md").keys()
 
 
+def test_a_word_that_became_code_replaces_no_dropped_code(tmp_path):
+    english = "Set Replicas, and click `Save`."
+    project = create_guides(tmp_path, {"care.md": f"{english}\n"})
+    translate(project, {english: "Задайте `replicas` і натисніть «Зберегти»."})
+
+    assert english in list_shown(project, "care.md")
+    run(project, "check", "--only", "catalogs")
+
+
 def test_nothing_accepts_added_markup(project):
     configure(project, checks={"levels": {"markup-added": "notice"}})
     translate(project, {CALL: "<b>Телефонуйте.</b>"}, comment="apiglot-ignore: markup-added")

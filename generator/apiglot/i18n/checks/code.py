@@ -16,6 +16,7 @@ from apiglot.i18n.checks.hits import Hit, hit
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.extraction.texts import parse_reference
 from apiglot.i18n.languages.grammar import PLACEHOLDER
+from apiglot.i18n.po.entries import is_page_text
 from apiglot.text.inline import Span
 from apiglot.text.literals import is_url
 from apiglot.text.plurals import list_plurals, list_singulars
@@ -72,8 +73,12 @@ def _excuse_field_names(
 ) -> tuple[list[str], list[str]]:
     """Return the missing and the added code spans, without the field names that a translator may add or leave out."""
     fields = context.names.fields
-    # Go comments capitalize field names, so "NodeName" may become `nodeName`.
-    respelled = [code for code in added if code in fields and _find_word(code.lower(), msgid.lower())]
+    if is_page_text(pair.key):
+        # A guide refuses a translation without knowing the API's names, and `check` must agree with it.
+        respelled = [code for code in added if _find_word(code.lower(), pair.source.prose.lower())]
+    else:
+        # Go comments capitalize field names, so "NodeName" may become `nodeName`.
+        respelled = [code for code in added if code in fields and _find_word(code.lower(), msgid.lower())]
     added = [code for code in added if code not in respelled]
     # The next two cases do not apply if one span may have replaced another.
     if not missing:
