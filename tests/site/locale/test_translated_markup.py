@@ -21,6 +21,7 @@ EXTENSIONS = """\
   pymdownx.arithmatex: {generic: true}
   pymdownx.betterem: {smart_enable: all}
   pymdownx.critic: {}
+  pymdownx.emoji: {}
   pymdownx.escapeall: {hardbreak: true}
   pymdownx.fancylists: {}
   pymdownx.keys: {}
@@ -47,6 +48,14 @@ FAITHFUL = {
     "emphasis": ("Press **Save** or *Send* now.", "지금 **저장**을, 또는 _보내기_를 누르세요."),
     "quoted": ('Press **"Save"** now.', '지금 **"저장"**을 누르세요.'),
     "included": ("See the [price list] first.", "먼저 [가격표][price list]를 보세요."),
+    "capital": ("See the [price list] first.", "먼저 [Price List]를 보세요."),
+    "percent": ("It shows CPU (%) and memory (%).", "CPU(%)와 메모리(%)를 표시합니다."),
+    "point": ("Take $(x, y)$ from $x^{(i)}$ in $[0, 1]$.", "$[0, 1]$ 안의 $x^{(i)}$ 중 $(x, y)$ 선택."),
+    "comma": ('Press ++ctrl+"+"++ or ++cmd+","++.', '++ctrl+"+"++ 또는 ++cmd+","++ 입력.'),
+    "email": ("Write to help@a.org: we answer.", "help@a.org(지원팀)으로 쓰세요."),
+    "icon": ("Click :gear: (Settings).", ":gear:(설정)을 누르세요."),
+    "icon-link": ("See [:gear: Fees][price list].", "[:gear: 요금][price list] 참고."),
+    "name": ("**Note:** replace YOUR_API_KEY.", "**참고:** 내_API_키를 바꾸세요."),
 }
 """An English block, and a translation with the same markup."""
 LITERAL = {
@@ -101,6 +110,7 @@ def built(tmp_path_factory):
     pages = {name: english for name, (english, _) in (FAITHFUL | HOSTILE).items()}
     pages |= {f"{name}-english": english for name, (english, _) in FAITHFUL.items()}
     pages |= {f"literal-{name}": "Call us." for name in LITERAL} | dict.fromkeys(RANDOM, PAGE)
+    pages["numbered"] = "## 1. Plug it in"
     pages["lost"] = "See the [price list] for the [optional] parts."
     project = tmp_path_factory.mktemp("markup")
     create_guides(project, {f"{name}.md": write_page(text) for name, text in pages.items()}, ("en", "ko"))
@@ -159,6 +169,12 @@ def test_an_untranslated_block_is_rendered_as_in_english(built, name):
 
     assert list_structure(english) == list_structure(borrowed)
     assert read_words(english) == read_words(borrowed)
+
+
+def test_the_number_of_an_untranslated_heading_has_its_language(built):
+    page = read_built_page(built, "ko/guides/numbered")
+
+    assert "1. Plug it in" == page.xpath("string(//h2/span[@lang='en'])")
 
 
 @pytest.mark.parametrize("name", LITERAL)

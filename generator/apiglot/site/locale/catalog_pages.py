@@ -174,7 +174,9 @@ class CatalogPages:
         # On a page that is mostly untranslated, one notice replaces the badges.
         has_badge = block.kind in _WITH_BADGE and not coverage.is_mostly_english
         direction = "rtl" if is_right_to_left(source) else "ltr"
-        return mark_language(written, language_tag(source), direction, has_badge=has_badge)
+        # The number in `## 1. Install` must be inside the mark, or a right-to-left page shows it at the other end.
+        may_be_list = block.kind in {"paragraph", "list item"}
+        return mark_language(written, language_tag(source), direction, has_badge=has_badge, may_be_list=may_be_list)
 
     def _measure(self, texts: Collection[Localized]) -> PageCoverage:
         """Count the words of each distinct text once, as on a page of the reference."""

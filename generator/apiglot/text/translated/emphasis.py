@@ -118,14 +118,19 @@ def settle_marks(translation: str, source: str, *, is_markdown: bool = False) ->
     return "".join(characters)
 
 
-def spell_touching_emphasis(translation: str, source: str) -> str:
-    """Write emphasis that touches a word as HTML, which Markdown reads with any setting: `<em>램프</em>의`."""
+def spell_touching_emphasis(translation: str, source: str, markup: re.Pattern[str]) -> str:
+    """Write emphasis that touches a word as HTML, which Markdown reads with any setting: `<em>램프</em>의`.
+
+    The matches of `markup` stay as they are. A tag in a link's title would hide that title from page_signs.py.
+    """
     if translation.isascii() or ("*" not in translation and "_" not in translation):
         return translation
-    prose = mask_code_and_urls(translation)
+    prose = mask_code_and_urls(markup.sub(lambda match: MASK * len(match[0]), translation))
     pairs = []
     for start, end, mark in _find_pairs(prose, 0, len(prose)):
-        if re.search(_UNSPACED_LETTER, prose[start - 1 : start] + prose[end : end + 1]):
+        before, after = prose[start - 1 : start], prose[end : end + 1]
+        is_in_name = mark == "_" and before.isalnum() and after.isalnum() and _has_only_joining_underscores(source)
+        if re.search(_UNSPACED_LETTER, before + after) and not is_in_name:
             pairs.append((start, end, mark))
     if not pairs:
         return translation
@@ -138,6 +143,12 @@ def spell_touching_emphasis(translation: str, source: str) -> str:
             characters[start : start + len(mark)] = [opening, *padding]
             characters[end - len(mark) : end] = [closing, *padding]
     return "".join(characters)
+
+
+def _has_only_joining_underscores(source: str) -> bool:
+    """Return whether a text has a name such as `YOUR_API_KEY`, which may become `내_API_키`, and no `_emphasis_`."""
+    prose = mask_code_and_urls(source)
+    return "_" in prose and "_" not in _LOOSE_MARK.findall(prose)
 
 
 def restore_touching_stars(page: str) -> str:

@@ -9,10 +9,10 @@ LIST_MARKER = re.compile(r"((?:\A|\n[ \t>]*)(?:\d+|[A-Za-z#]|[ivxlcdm]+|[IVXLCDM
 """`a. ` or `1) ` at the start of a line. With pymdownx.fancylists it starts a list item, and otherwise it is text."""
 
 
-def mark_language(text: str, language: str, direction: str, *, has_badge: bool) -> str:
+def mark_language(text: str, language: str, direction: str, *, has_badge: bool, may_be_list: bool) -> str:
     """Return the Markdown of an untranslated block with its language. content.css shows the badge."""
     badge = ' class="english"' if has_badge else ""
-    parts = LIST_MARKER.split(text) if LIST_MARKER.match(text) else [text]
+    parts = LIST_MARKER.split(text) if may_be_list and LIST_MARKER.match(text) else [text]
     parts[::2] = [part and f'<span lang="{language}" dir="{direction}"{badge}>{part}</span>' for part in parts[::2]]
     return "".join(parts)
 

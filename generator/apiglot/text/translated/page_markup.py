@@ -18,8 +18,12 @@ _CONTROL = re.compile(r"[\x00-\x08\x0e-\x1b\x7f-\x84\x86-\x9f\u2063]")
 """Python-Markdown deletes U+0002 and U+0003, and plugin_markdown.py U+2063. That would join `<` and `script>`."""
 _DIRECTIVE = re.compile(r"\{\{.*?\}\}|\{[{%#!*]|[%#]\}|8<")
 """What mkdocs-macros and the extensions for includes read before Markdown does, and so also inside code."""
-_STATEMENT = re.compile(r"[\[<(]%.*?%[\]>)]")
-"""`[% if beta %]`, with other delimiters for mkdocs-macros. Without it, the page would fail or show hidden text."""
+_KEYWORD = r"(?:end)?(?:if|for|set|with|raw|filter|macro|call|block|autoescape)|elif|else|include|import|from"
+_STATEMENT = re.compile(rf"[\[<(]%[-+]?\s*(?:{_KEYWORD})\b.*?%[\]>)]")
+"""`[% if beta %]`, with other delimiters for mkdocs-macros, but not `CPU (%) and memory (%)`.
+
+Without it, the page would fail or show hidden text.
+"""
 TOKEN = re.compile(
     r"(?=[][\\`{!<])(?:"  # This spares trying each alternative at each letter.
     r"(?P<escape>\\[\\`*_{}\[\]()>#+.!|-])"

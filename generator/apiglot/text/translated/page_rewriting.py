@@ -10,7 +10,7 @@ from apiglot.text.literals import CODE_SPAN
 from apiglot.text.page_blocks import PageBlock
 from apiglot.text.translated.emphasis import spell_touching_emphasis
 from apiglot.text.translated.page_marks import LIST_MARKER
-from apiglot.text.translated.page_markup import join_lines
+from apiglot.text.translated.page_markup import TOKEN, join_lines
 from apiglot.text.translated.page_signs import escape_signs
 
 _BLOCK_START = re.compile(
@@ -27,7 +27,7 @@ _BAR = re.compile(rf"\\.|{CODE_SPAN}|\{{\{{.*?\}}\}}|(?P<sign>\|)")
 """Captures a `|` that would end a cell."""
 _BRACKET = re.compile(rf"\\.|{CODE_SPAN}|\{{\{{.*?\}}\}}|(?P<sign>[\[\]])")
 """Captures a bracket that could end the text of a link."""
-_TOOLTIP_END = re.compile(r"""(?P<sign>["'()|])""")
+_TOOLTIP_END = re.compile(r"""\{\{.*?\}\}|(?P<sign>["'()|])""")
 """Captures a sign that could end a tooltip, its link or its cell."""
 _FINAL_HASH = re.compile(r"(?<!\\)#\Z")
 """The end of `Client für C#`, which would be the closing mark of a heading."""
@@ -46,7 +46,7 @@ def format_translation(translation: str, block: PageBlock, markdown: str) -> str
     """Return the Markdown for a translation that page_markup.py accepts. It stays inside its block of the page."""
     text = join_lines(translation)
     if block.kind not in {"image", "tooltip"}:  # These become attributes, which would show a tag.
-        text = spell_touching_emphasis(text, block.msgid)
+        text = spell_touching_emphasis(text, block.msgid, TOKEN)
     text = escape_signs(text, block.msgid, takes_attributes=block.kind in {"heading", "cell", "term"})
     text = _keep_outer_space(text, block.msgid)
     match block.kind:

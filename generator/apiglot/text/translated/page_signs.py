@@ -35,7 +35,7 @@ _PLAIN_CODE = re.compile(rf"(`+)(?:[\w\s-]|[.,;?'\"*=+:/()](?!(?![`_-]){_SIGN}))
 """`` `kubectl get -o=json` ``. No two of its signs touch, as those of a delimiter do."""
 _FREE_PART = re.compile(rf"(?P<url>{WEB_URL})|(?<=[ =])(?<!href=)(?P<words>{WORDS})")
 """What a translation may change in a link or a tag: a web address, and the words of a `title`."""
-_SIGN_IN_URL = re.compile(r"[!$()*@\[\]^{|}]|(?<=([#%&+;=?~]))\1")
+_SIGN_IN_URL = r"(?P<sign>[!$()*@\[\]^{|}]|(?<=(?P<first>[#%&+;=?~]))(?P=first))"
 """A sign that an address rarely needs, or the second of two equal ones."""
 _BARE_ADDRESS = re.compile(r"(?:(?<=http)|(?<=https))://[\w:/?#&=.,;+~%-]+", re.ASCII)
 _HAS_BARE_ADDRESS = re.compile(r"(?<![(<\"'`])https?://")
@@ -105,7 +105,7 @@ class _Speller:
         # A web link may change its address, also a bare one.
         address = _BARE_ADDRESS.match(self._text, start)
         if address and _HAS_BARE_ADDRESS.search(self._msgid):
-            return address.end(), _escape_url(address[0])
+            return address.end(), _escape_url(address[0], self._msgid)
         sign = next(_PROSE_SIGN.finditer(self._text, start))
         return sign.end(), _spell_sign(sign)
 
@@ -124,7 +124,7 @@ class _Speller:
             if part[0] in self._msgid:
                 return part[0]
             if part["url"]:
-                return _escape_url(part[0])
+                return _escape_url(part[0], self._msgid)
             quote, words = part[0][0], part[0][1:-1]
             return quote + _escape_prose(words) + quote
 
@@ -160,8 +160,11 @@ def _spell_sign(sign: re.Match[str]) -> str:
     return sign["kept"] or _escape_all(sign[0])
 
 
-def _escape_url(url: str) -> str:
-    return _SIGN_IN_URL.sub(lambda sign: _escape_all(sign[0]), url)
+def _escape_url(url: str, msgid: str) -> str:
+    """Escape a translator's own address. It keeps the macros of the source's: `https://a.org/uk/{{version}}/`."""
+    macros = iter_macros(" ".join(re.findall(WEB_URL, msgid)))
+    pattern = "|".join((*map(re.escape, macros), _SIGN_IN_URL))
+    return re.sub(pattern, lambda match: _escape_all(match[0]) if match["sign"] else match[0], url)
 
 
 def _escape_all(text: str) -> str:

@@ -14,8 +14,12 @@ _COMPARED = re.compile(rf"{CODE_SPAN}|(?<![${{\[])\{{\{{.*?\}}\}}|\]\([^()]*\)|<
 _OPENING = re.compile(r"\$?(?P<signs>[(<\[{][!#%(<=@\[{|~]+|([#%@])\2)|\$(?P<bracket>[({\[])")
 """What mkdocs-macros may have as a delimiter: `[[`, `<%`, `((`, `@@`, `${` or `${{`."""
 _MIRRORED = str.maketrans("(<[{", ")>]}")
-_FORMULA = re.compile(r"(?<![\w$\\])\$(?![\s({])[^$`]+(?<!\s)\$(?!\d)|\\\([^`]+?\\\)", re.ASCII)
-"""`$a + b$` or `\\(a + b\\)`, but not `$5 or $6`."""
+_FORMULA = re.compile(
+    r"(?<![\w$\\])\$(?![\s({])[^$`]+(?<!\s)\$(?!\d)"  # `$a + b$`, but not `$5 or $6`
+    r"|(?<![\w$\\])\$[({][^$`]+(?<!\s)\$(?![\w({\[])"  # `$(x, y)$`, but not `${host}:${port}`
+    r"|\\\([^`]+?\\\)",  # `\(a + b\)`
+    re.ASCII,
+)
 _FORMULA_TEXT = r"(?:[\w\s\\{}^=+*/.,)-]|\((?!\()|(?<=\s)[<>](?=\s))"
 _TRANSLATED_FORMULA = rf"(?<![$\\])\$[\w\\-]{_FORMULA_TEXT}*\$|\\\({_FORMULA_TEXT}+?\\\)"
 r"""A formula can have words: `$2 \cdot \text{вага}$`."""
@@ -27,6 +31,8 @@ _ESCAPE = re.compile(r"\\[^`\[\]{}()]")
 r"""`\~`, or the `\ ` that is left of a hard line break."""
 _WORD = re.compile(r"<?[-=]+>|<-+|[!#-&(-;=?-Z^_a-z|~]+")
 """Such as `:material-leaf:`, `#123`, `@video(intro)` or `-->`."""
+_CLOSED_WORD = re.compile(r":[a-z][\w+-]*:|\+\+\S+?\+\+|(?<![\w.+-])[\w.+-]+@[\w-]+(?:\.[\w-]+)+", re.ASCII)
+"""An icon, keys or an email address. Each has a clear end, so the signs around it may change: `:leaf:(잎)`."""
 _PLAIN_WORD = re.compile(r"(?!www\.)(?:\w++[-.,'/]?)+")
 """`read-only` or `and/or`, whose signs stay anyway."""
 _WRAPPER = re.compile(r"\{(?:\+\+|--|==|~~|>>)|(?:\+\+|--|==|~~|<<)\}|~>|==|\^\^?|~~?|\+\+")
@@ -37,17 +43,26 @@ def compile_source_tokens(msgid: str, *, takes_attributes: bool) -> re.Pattern[s
     """Return a pattern for the tokens, or None. With `takes_attributes`, braces could become an attribute list."""
     prose = _COMPARED.sub(" ", msgid)
     macros = list(iter_macros(prose))
-    for macro in macros:
-        prose = prose.replace(macro, " ")
+    # Part of a formula can look like a macro, as in `$x^{(i)}$`.
     formulas = _FORMULA.findall(prose)
-    prose = _FORMULA.sub(" ", prose)
-    bracketed = [text for text in _BRACKETED.findall(prose) if not (takes_attributes and text.startswith("{"))]
+    for token in (*formulas, *macros):
+        prose = prose.replace(token, " ")
 
-    patterns = list(map(re.escape, (*macros, *formulas, *bracketed, *_ESCAPE.findall(prose))))
+    tokens = {text: re.escape(text) for text in (*macros, *formulas, *_ESCAPE.findall(prose))}
+    for text in _BRACKETED.findall(prose):
+        if text.startswith("["):
+            # Markdown ignores the case of a link's name, so German may write `[webhooks]` as `[Webhooks]`.
+            tokens[text] = f"(?i:{re.escape(text)})"
+        elif takes_attributes:
+            tokens[text] = f"(?<=/){re.escape(text)}"  # In `/users/{id}` it is no attribute list.
+        else:
+            tokens[text] = re.escape(text)
+    # The last sign of a word must not start another token, as the colon of `:leaf:` would in `:leaf:smile:`.
     for word in _iter_words_with_signs(_BRACKETED.sub(" ", prose)):
-        # Its last sign must not start another token, as the colon of `:leaf:` would in `:leaf:smile:`.
-        patterns.append(rf"(?<![A-Za-z0-9]){re.escape(word)}(?![A-Za-z0-9(]|\{{\{{)")
-    patterns.sort(key=len, reverse=True)
+        tokens[word] = rf"(?<![A-Za-z0-9]){re.escape(word)}(?![A-Za-z0-9(]|\{{\{{)"
+    for word in _CLOSED_WORD.findall(prose):
+        tokens[word] = rf"{re.escape(word)}(?![A-Za-z0-9]|\{{\{{)"
+    patterns = [tokens[text] for text in sorted(tokens, key=len, reverse=True)]
 
     if formulas:
         patterns.append(_TRANSLATED_FORMULA)
