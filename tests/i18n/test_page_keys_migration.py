@@ -1,6 +1,7 @@
 """The entries of format 11 under today's keys. tests/compat has a whole project of that format."""
 
 import pytest
+from apiglot.commands.merging.catalog_sides import align_pages
 from apiglot.i18n.merging.accepted_copies import make_link
 from apiglot.i18n.merging.provenance import (
     is_unedited_machine_draft,
@@ -21,6 +22,7 @@ CASES = [
     pytest.param("> [!NOTE]\n> Call us.", "[!NOTE] Call us.", "Дзвоніть.", ["Дзвоніть."], id="no marker"),
     pytest.param("[!NOTE] Call us.", "[!NOTE] Call us.", "[!NOTE] Дзвоніть.", ["[!NOTE] Дзвоніть."], id="no alert"),
     pytest.param("Name it {name}", "Name it", "Назва:", ["Назва: {name}"], id="braces"),
+    pytest.param("Name it\xa0{name}", "Name it", "Назва:", ["Назва:\xa0{name}"], id="no-break space"),
     pytest.param("Name it {name}", "Name it", "Хай {name} буде", ["Хай {name} буде"], id="translated braces"),
     pytest.param(f"{LONG} {{a}}\n\n{LONG}\n\n- {LONG} {{b}}", LONG, "Назва:", ["Назва: {a}", "Назва:", "Назва: {b}"]),
     pytest.param("> [!NOTE]\n> Name it {name}", "[!NOTE] Name it", "[!NOTE] Назва:", ["Назва: {name}"], id="both"),
@@ -110,6 +112,20 @@ def test_a_file_with_both_keys_does_not_end_a_doubt():
     guide.withdraw("Free")
 
     assert SyncedGuide("- Free", [store(*guide.entries, create_entry("Free", "Вільно"))]).shown == []
+
+
+@pytest.mark.parametrize("is_ours_upgraded", [True, False])
+def test_a_page_that_an_old_branch_renamed_keeps_each_place_of_a_text(is_ours_upgraded):
+    base = store(create_entry("Free", "Вільно"), create_entry("Call us.", "Дзвоніть."))
+    renamed = base.mapped(lambda entry: replace(entry, msgctxt="page: b.md"))
+    heading, item, sentence = SyncedGuide("## Free\n\n- Free\n\nCall us.", [base]).entries
+    upgraded = store(heading, replace(item, msgstr="Безкоштовно"), sentence)
+
+    sides = align_pages([base, upgraded, renamed] if is_ours_upgraded else [base, renamed, upgraded], ())
+
+    contexts = ["page: b.md, heading", "page: b.md, list item", "page: b.md"]
+    for side in sides:
+        assert [entry.msgctxt for entry in side.entries if entry.is_published] == contexts
 
 
 def test_braces_that_a_writer_adds_after_the_upgrade_make_a_translation_outdated():

@@ -8,7 +8,7 @@ from apiglot.errors import CatalogError
 from apiglot.files.conflicts import Conflict, split_sides
 from apiglot.i18n.extraction.texts import OWN_PAGES
 from apiglot.i18n.migrations.page_keys import migrate_page_texts
-from apiglot.i18n.po.entries import Catalog, PoEntry
+from apiglot.i18n.po.entries import Catalog, PoEntry, split_page_context
 from apiglot.i18n.po.files import read_po_with_duplicates
 from apiglot.i18n.po.formats import require_known_format
 from apiglot.i18n.po.three_way import join_duplicate_entries
@@ -53,12 +53,18 @@ def read_sides(conflict: Conflict, empty: Catalog, interpret: Interpreter, archi
 
 def align_pages(versions: Sequence[Catalog], elsewhere: Sequence[PoEntry]) -> Sides:
     """Give a block of a page one key in all three versions, so that a side's work on it follows the other's move."""
-    for position in (1, 2):
+    # A side from before the upgrade comes first: its moves show only while the base has the same format.
+    for position in sorted((1, 2), key=lambda position: _has_places(versions[position])):
         versions = _migrate_like(versions[position], versions, elsewhere)
         versions = follow_branch_moves(versions, position, elsewhere)
         # A side may have renamed a page as well as upgraded it.
         versions = _migrate_like(versions[position], versions, elsewhere)
     return _join_duplicates(versions)
+
+
+def _has_places(version: Catalog) -> bool:
+    """Return whether a version has a short text with its place, which format 11 did not record."""
+    return any(split_page_context(entry.msgctxt)[1] for entry in version.entries)
 
 
 def _migrate_like(side: Catalog, versions: Sequence[Catalog], elsewhere: Sequence[PoEntry]) -> list[Catalog]:

@@ -24,7 +24,7 @@ from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry, is_page_text, 
 
 _ALERT_MARKER = re.compile(r"\A\[![\w |-]+\][-+]?\s*")
 """The start of `[!NOTE] Call us.`, also if a translator has written `[!ПРИМІТКА]`."""
-_FINAL_BRACES = re.compile(r" \{[^{}%][^{}]*\}\Z")
+_FINAL_BRACES = re.compile(r"\s+\{[^{}%][^{}]*\}\Z")
 """The end of `Set the name to {name}`."""
 
 
