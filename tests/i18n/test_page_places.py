@@ -45,6 +45,33 @@ def test_an_edit_asks_only_for_new_texts_and_new_places(now, msgids):
     assert list_open(PRICES, now) == msgids
 
 
+@pytest.mark.parametrize(
+    ("before", "now", "msgids"),
+    [
+        pytest.param("- Coins\n- Cards\n", "- Coins\n\n    Or notes\n\n- Cards\n", ["Or notes"], id="blank line"),
+        pytest.param("[^1]: Coins\n", "[^1]: Coins\n[^2]: Cards\n", ["Cards"], id="second footnote"),
+        pytest.param(PRICES, PRICES.replace("Price ", "Price\xa0"), [], id="no-break space in a column"),
+        pytest.param("It takes 5 days.", "It takes 5\xa0days.", [], id="no-break space in a sentence"),
+    ],
+)
+def test_layout_changes_no_place(before, now, msgids):
+    assert list_open(before, now) == msgids
+
+
+@pytest.mark.parametrize(("review", "shown"), [("approved", ["Вільно"]), ("corrected", []), ("withdrawn", [])])
+def test_a_rejected_cell_does_not_return_with_the_old_name_of_its_column(review, shown):
+    guide = SyncedGuide(PRICES)
+    guide.translate("Free", "Вільно")
+    guide.sync(PRICES.replace("Price", "Cost"))
+    guide.translate("Free", "Безкоштовно" if review == "corrected" else "Вільно")
+    if review == "withdrawn":
+        guide.withdraw("Free")
+
+    guide.sync(PRICES)
+
+    assert guide.shown == shown
+
+
 def test_a_cell_has_its_column_in_the_key_and_its_row_in_the_comment():
     entry = SyncedGuide(PRICES).find("Free")
 
@@ -100,7 +127,7 @@ def test_a_rejected_translation_does_not_return_with_a_full_stop(first, second, 
 
 
 def test_an_item_that_is_spelled_like_a_name_is_optional():
-    page = "- fee_total\n- WebSocket\n- up-to-date\n- e.g.\n- false\n\n[tls.crt](a.md)\n\n| Flag |\n|-|\n| --all |\n"
+    page = "- fee_total\n\n- WebSocket\n- up-to-date\n- e.g.\n- false\n\n[tls.crt](a.md)\n\n| Flag |\n|-|\n| --all |\n"
 
     assert [message.msgid for message in extract(page) if not message.is_optional] == ["up-to-date", "e.g.", "Flag"]
     assert SyncedGuide("").sync(page).locales[0].untranslated == ("up-to-date", "e.g.", "Flag")

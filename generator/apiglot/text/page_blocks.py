@@ -217,6 +217,9 @@ class _BlockFinder:
             lines = preprocessor.run(lines)
         root = Element("div")
         self._parser.parser.parseChunk(root, "\n".join(lines))
+        # One blank line makes paragraphs of all items of a list. Their kind is part of a key, so it must not change.
+        for opening in root.findall(".//li/p[1]"):
+            opening.tag = "li"
         yield from self._walk(root)
         # Only now are indented code and HTML blank, which can have samples of admonitions.
         for match in _TITLE.finditer(self._page):

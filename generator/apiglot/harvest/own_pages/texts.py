@@ -20,8 +20,6 @@ _WRAP = "\0"
 """Stands for a line break inside a block, so that the later lines keep their numbers."""
 _ID = re.compile(r"(?<=[{: ])#([^\s}]+)")
 """`#fees` in `{ #fees .wide }`"""
-_ITEM_START = re.compile(r"[\s>]*(?:[-*+]|\d+\.)\s+(?:\[[ xX]\]\s+)?")
-"""`  - ` or `1. [x] `"""
 _COMMENT = re.compile(r"<!--.*?-->", re.DOTALL)
 
 
@@ -102,8 +100,7 @@ def split_texts(src_uri: str, content: bytes, markdown: str, meta: Mapping[str, 
         meta_texts[name] = FileText(key, "title", position)
     texts = []
     for block, (key, position) in zip(blocks, placed, strict=True):
-        anchor = "".join(_ID.findall(block.attributes))
-        texts.append(FileText(key, _find_kind(markdown, block), position, anchor))
+        texts.append(FileText(key, block.kind, position, anchor="".join(_ID.findall(block.attributes))))
 
     other_meta = {str(name): value for name, value in meta.items() if name not in meta_texts}
     if isinstance(sections := other_meta.get(NAV_SECTIONS), dict):
@@ -114,13 +111,6 @@ def split_texts(src_uri: str, content: bytes, markdown: str, meta: Mapping[str, 
         other_meta=other_meta,
         rest=tuple(_iter_rest(markdown, blocks, find_first_line(content, markdown))),
     )
-
-
-def _find_kind(markdown: str, block: PageBlock) -> BlockKind:
-    """Markdown makes paragraphs of the items of a list with blank lines, which only one of two files may have."""
-    line_start = markdown.rfind("\n", 0, block.start) + 1
-    is_item = block.kind == "paragraph" and _ITEM_START.fullmatch(markdown, line_start, block.start)
-    return "list item" if is_item else block.kind
 
 
 def _iter_rest(markdown: str, blocks: Sequence[PageBlock], first_line: int) -> Iterator[Line]:
