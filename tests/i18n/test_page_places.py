@@ -186,6 +186,8 @@ def test_a_translation_with_its_own_address_is_outdated_until_the_old_address_re
         "{% if staff %}\n\nSecret.\n\n```\n{% raw %}{% if a %}{% endraw %}\n```\n\n{% endif %}",
         "{% if staff %}\n\n{# {% endif %} #}\n\nSecret.\n\n{% endif %}",
         "{% if staff %}\n| Plan | Price |\n|-|-|\n| Secret | Free |\n{% endif %}\n\n" + PRICES,
+        "[% if staff %]\n\nSecret.\n\n[% endif %]",
+        "Pay here. <% if staff %>Secret.<% endif %>",
     ],
 )
 def test_a_text_inside_a_condition_is_marked_and_no_other_entry_quotes_it(markdown):

@@ -31,7 +31,8 @@ if TYPE_CHECKING:
 
 NAV_SECTIONS = "nav_sections"
 _CONDITION_TAG = re.compile(
-    r"\{%[-+]?\s*(?:(?P<start>if)|(?P<end>endif))\b"  # The start of `{% if beta %}` or `{%- endif %}`.
+    # The start of `{% if beta %}` or `{%- endif %}`, also with the other usual delimiters of mkdocs-macros.
+    r"[{\[<(]%[-+]?\s*(?:(?P<start>if)|(?P<end>endif))\b"
     r"|\{%[-+]?\s*raw\b.*?\{%[-+]?\s*endraw\b|\{#.*?#\}",  # A sample or a comment, whose tags have no effect.
     re.DOTALL,
 )
@@ -136,7 +137,8 @@ def list_page_texts(src_uri: str, content: bytes, markdown: str, meta: Mapping[s
     for block, (key, position) in zip(blocks, placed, strict=True):
         row = create_label(block.cell.row) if block.cell else ""
         place = _describe_block(block) + (f", row “{row}”" if row else "")
-        texts.append(PageText(key, place, position.line, any(block.start in span for span in conditions)))
+        is_conditional = any(span.start < block.end and block.start < span.stop for span in conditions)
+        texts.append(PageText(key, place, position.line, is_conditional))
     return texts
 
 
