@@ -155,6 +155,7 @@ def test_an_edit_of_any_input_changes_the_findings_as_it_does_without_a_cache(pr
 
 
 @pytest.mark.fuzz
+@pytest.mark.repeats("test_an_edit_of_any_input_changes_the_findings_as_it_does_without_a_cache")
 def test_findings_are_the_same_without_a_cache_after_each_of_many_edits(project, tmp_path):
     chance = random.Random(SEED)
     Project.load(project).check()

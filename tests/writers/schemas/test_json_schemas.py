@@ -169,11 +169,12 @@ def test_schemas_hold_every_field_and_accept_the_examples(name: str):
     assert [] == list(faults(imported(name)))
 
 
-@pytest.mark.repeats("test_schemas_hold_every_field_and_accept_the_examples", "test_those_of_custom_resources_do")
+@pytest.mark.repeats("test_schemas_hold_every_field_and_accept_the_examples")
 def test_those_of_kubernetes_do(release: Release):
     assert [] == list(faults(release.api))
 
 
+@pytest.mark.repeats("test_schemas_hold_every_field_and_accept_the_examples")
 def test_those_of_custom_resources_do(data: Path):
     for path in sorted(data.glob("crds/*.yaml")):
         assert [] == list(faults(imported_real(f"crds/{path.name}").api))
