@@ -5,6 +5,7 @@
     @pytest.mark.ci_each_value            of the combinations of several parameters, CI has enough to use each value
 
 The last two also see the parameters of fixtures. In `pytestmark`, they leave a test without such parameters alone.
+`ci_each_value` does not suit a parameter that decides the outcome: CI could try an input only where nothing happens.
 If `ci_cases` matches no case of a test, all of its cases stay.
 """
 

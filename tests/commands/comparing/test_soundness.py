@@ -190,7 +190,6 @@ def test_unrelated_submodule_turns_nothing_off(bakery, path, is_checked_out):
 
 @pytest.mark.parametrize("clone", ["whole", "shallow", "absent"])
 @pytest.mark.parametrize("path", ["shared", "api/locales"])
-@pytest.mark.ci_each_value
 def test_new_commit_of_a_submodule_cannot_lose_a_translation_quietly(bakery, path, clone):
     top = bakery("project")
     catalog = "shared/uk.po" if path == "shared" else CATALOG

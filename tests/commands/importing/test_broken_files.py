@@ -54,7 +54,6 @@ def test_broken_document_stops_an_export_and_a_build(crds, fault):
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be", "utf-32"])
 @pytest.mark.parametrize(("text", "exit_code"), [(BROKEN["bad YAML"], 3), (BROKEN["OpenAPI"], 3), ("replicas: [", 0)])
-@pytest.mark.ci_each_value
 def test_broken_document_is_recognized_in_each_encoding(crds, encoding, text, exit_code):
     (crds / "oven.yaml").write_text(text, encoding)
 

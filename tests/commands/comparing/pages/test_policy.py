@@ -141,7 +141,6 @@ def test_fingerprint_from_release_0_3_still_matches_and_is_flagged(lamps):
 
 @pytest.mark.parametrize("is_edited", [False, True])
 @pytest.mark.parametrize("history", ["merge", "merge, regenerated", "shallow merge", "merge of two generated pages"])
-@pytest.mark.ci_each_value
 def test_merge_commit_answers_only_for_edits(lamps, history, is_edited):
     git(lamps, "switch", "-qc", "topic")
     substitute(lamps, "lights.yaml", "Skips verification.", "Skips every check.")
