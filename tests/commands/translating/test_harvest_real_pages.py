@@ -141,7 +141,7 @@ def test_a_translated_definition_is_taken_by_its_tree(data: Path, apiglot: Apigl
     assert json.loads(done.stdout)["summary"]["texts"] >= sum(bool(translation) for _, translation in pairs)
 
 
-@pytest.mark.repeats("test_the_share_counts_fields_that_a_print_view_lacks", "test_most_unchanged_words_are_taken")
+@pytest.mark.repeats("test_cells_end_where_names_and_types_do", "test_the_share_counts_fields_that_a_print_view_lacks")
 def test_both_print_views_speak_of_the_same_places(kubernetes: Path):
     """The Korean one shows one kind of the six, in another way of copying tables."""
     (korean,) = report(kubernetes, "ko")["pages"]
