@@ -40,6 +40,7 @@ class CpuTimes:
 
     def __init__(self, config):
         self._record = config.invocation_params.dir / config.getoption("--cpu-times")
+        self._record.parent.mkdir(parents=True, exist_ok=True)
         self._is_worker = hasattr(config, "workerinput")
         self._last_reading = 0.0
 
