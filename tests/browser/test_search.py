@@ -112,7 +112,11 @@ def test_kind_comes_first_by_its_name_and_by_its_parts(searchable: Searchable, l
 )
 @pytest.mark.ci_each_value
 def test_everything_with_an_anchor_is_found(searchable: Searchable, locale: str, query: str, place: str):
-    assert place == results(searchable(locale).page, query).best()
+    page = searchable(locale).page
+    # Until the texts have arrived, the worker shows what the names match. A query without a match waits for them.
+    results(page, "qqqqq")
+
+    assert place == results(page, query).best()
 
 
 @pytest.mark.parametrize(
