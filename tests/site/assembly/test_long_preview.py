@@ -16,7 +16,7 @@ from tests.commands.importing.shop import write_shop
 from tests.i18n.projects import configure, edit_entry, invoke, make_project, run
 from tests.site.assembly.preview import PATIENCE, Watched
 from tests.site.projects import new_project, write_files
-from tests.support.installed_commands import serving, wait_for_text
+from tests.support.installed_commands import read_log, serving, wait_for_log, wait_for_text
 
 pytestmark = pytest.mark.slow
 BROKEN = '# Start\n\n--8<-- "uk/_partials/none.md"\n'
@@ -44,6 +44,14 @@ COUNTING_HOOK = """
 def on_pre_build(config):
     with open("builds.txt", "a") as builds:
         print(config.site_url.split("/")[-2], file=builds)
+"""
+SAVING_HOOK = """
+import pathlib
+
+def on_post_build(config):
+    source = pathlib.Path("shop.json")
+    if "schemas/Address" in source.read_text():
+        source.write_text(source.read_text().replace("schemas/Address", "schemas/Adress"))
 """
 
 
@@ -193,7 +201,7 @@ def test_the_model_and_the_build_of_an_earlier_save_are_freed(tmp_path):
 
 
 @contextlib.contextmanager
-def preview(project, *options):
+def preview(project, *options, log=None):
     """Run `apiglot serve`. Yield its URL, and a function that waits until it has built everything again."""
     numbers = itertools.count()
 
@@ -204,7 +212,7 @@ def preview(project, *options):
 
     run(project, "sync")
     write_files(project, {"mkdocs.uk.yml": "copyright: First\n"})
-    with serving("apiglot", "serve", "--port", "{port}", *options, cwd=project) as url:
+    with serving("apiglot", "serve", "--port", "{port}", *options, cwd=project, log=log) as url:
         wait_for_text(f"{url}uk/{LAMP}", "First")
         yield url, rebuild
 
@@ -266,19 +274,26 @@ def test_a_mistyped_reference_is_shown_in_the_browser(tmp_path, capfd, has_proje
     assert 1 == capfd.readouterr().err.count(warning)
 
 
-def test_the_folder_of_a_removed_language_is_not_written_until_the_language_returns(tmp_path, capfd):
+def test_saving_a_source_during_the_first_build_advises_sync(tmp_path):
+    write_shop(tmp_path, "#/components/schemas/Address")
+    invoke("init", tmp_path, tmp_path / "shop.json")
+    write_files(tmp_path, {"hook.py": SAVING_HOOK, "mkdocs.en.yml": "hooks: [hook.py]"})
+    log = tmp_path / "stderr.txt"
+
+    with serving("apiglot", "serve", "--port", "{port}", cwd=tmp_path, log=log):
+        wait_for_log(log, "out of date; run `apiglot sync`")
+
+
+def test_the_folder_of_a_removed_language_is_not_written_until_the_language_returns(tmp_path):
     project = make_project(tmp_path, "en,uk,de")
-    printed = []
+    log = tmp_path / "stderr.txt"
+    request = "no longer has de; restart `apiglot serve`"
 
-    def count_requests_to_restart():
-        printed.append(capfd.readouterr().err)
-        return "".join(printed).count("no longer has de; restart `apiglot serve`")
-
-    with preview(project) as (url, rebuild):
+    with preview(project, log=log) as (url, rebuild):
         configure(project, locales=["en", "uk"])
         (project / "docs/de").rename(tmp_path / "de")
         edit_entry(project, "uk", POWER, msgstr="Потужність.")
-        wait_until(count_requests_to_restart)
+        wait_for_log(log, request)
         rebuild()
         write_files(project, {"docs/en/guide.md": "# Meanwhile\n"})
         wait_for_text(f"{url}en/guide/", "Meanwhile")
@@ -289,8 +304,8 @@ def test_the_folder_of_a_removed_language_is_not_written_until_the_language_retu
         configure(project, locales=["en", "uk", "de"])
         wait_for_text(f"{url}uk/{LAMP}", "Потужність.")
 
-    assert 1 == count_requests_to_restart()
-    assert "docs_dir" not in "".join(printed)
+    assert 1 == read_log(log).count(request)
+    assert "docs_dir" not in read_log(log)
 
 
 def test_it_says_that_it_replaces_an_edited_generated_page(tmp_path, capfd):
@@ -324,7 +339,7 @@ def read_banner(url):
         ("openapi.yaml", "", "parts/get.yaml"),
     ],
 )
-def test_saving_a_source_advises_sync(tmp_path, capfd, source, folder, saved):
+def test_saving_a_source_advises_sync(tmp_path, source, folder, saved):
     project = tmp_path / "project"
     invoke("init", project, "--locales", "en")
     files = {
@@ -335,12 +350,13 @@ def test_saving_a_source_advises_sync(tmp_path, capfd, source, folder, saved):
     write_files(project, {folder + name: text for name, text in files.items()})
     configure(project, sources={"api": source})
     run(project, "sync")
-    with serving("apiglot", "serve", "--port", "{port}", cwd=project) as url:
+    log = tmp_path / "stderr.txt"
+    with serving("apiglot", "serve", "--port", "{port}", cwd=project, log=log) as url:
         wait_for_text(f"{url}en/reference/", "Old")
-        assert "apiglot sync" not in capfd.readouterr().err
+        assert "apiglot sync" not in read_log(log)
 
         write_files(project, {folder + saved: files[saved].replace("Old", "New")})
-        wait_until(lambda: "out of date; run `apiglot sync`" in capfd.readouterr().err)
+        wait_for_log(log, "out of date; run `apiglot sync`")
 
         wait_until(lambda: "out of date; run `apiglot sync`" in read_banner(url))
 

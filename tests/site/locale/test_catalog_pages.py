@@ -18,7 +18,7 @@ from tests.site.locale.respelled_guides import (
     respell_catalog,
 )
 from tests.site.projects import contents
-from tests.support.installed_commands import serving, wait_for_text
+from tests.support.installed_commands import read_log, serving, wait_for_log, wait_for_text
 from tests.support.paths import ROOT
 from tests.support.site_texts import edit
 
@@ -122,9 +122,10 @@ def test_the_pseudo_locale_keeps_footnotes_and_attributes(tmp_path):
     assert ["ţĥé ļíšţ"] == article.xpath("p/a[@class='wide']/text()")
 
 
-def test_the_preview_follows_the_catalog_and_asks_for_sync_after_a_rename(tmp_path, capfd):
+def test_the_preview_follows_the_catalog_and_asks_for_sync_after_a_rename(tmp_path):
     project = create_guides(tmp_path, GUIDES)
-    with serving("apiglot", "serve", "--locale", "uk", "--port", "{port}", cwd=project) as url:
+    log = tmp_path / "stderr.txt"
+    with serving("apiglot", "serve", "--locale", "uk", "--port", "{port}", cwd=project, log=log) as url:
         wait_for_text(f"{url}uk/guides/retries/", RETRY)
         translate(project, {RETRY: UKRAINIAN[RETRY]})
         wait_for_text(f"{url}uk/guides/retries/", UKRAINIAN[RETRY])
@@ -132,11 +133,11 @@ def test_the_preview_follows_the_catalog_and_asks_for_sync_after_a_rename(tmp_pa
         wait_for_text(f"{url}uk/guides/retries/", "Повторюйте сміливо.")
         translate(project, {"Retries": "Повтори"})
         wait_for_text(f"{url}uk/guides/lockers/", "Повтори")
-        assert "is not in own_pages.po yet" not in capfd.readouterr().err
+        assert "is not in own_pages.po yet" not in read_log(log)
 
         write_guides(project, {"lockers.md": None, "boxes.md": GUIDES["lockers.md"]})
         wait_for_text(f"{url}uk/guides/boxes/", "Lockers")
-        assert "guides/boxes.md: is not in own_pages.po yet; run `apiglot sync`" in capfd.readouterr().err
+        wait_for_log(log, "guides/boxes.md: is not in own_pages.po yet; run `apiglot sync`")
 
 
 def compare_respelled(project, guides):
