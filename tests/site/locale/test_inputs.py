@@ -5,6 +5,7 @@ import shutil
 import pytest
 from apiglot import Project
 from apiglot.cli import main
+from apiglot.site.locale.inputs import list_unknown_inputs
 from apiglot.site.locale.runner import load_locale_config
 from apiglot.site.locale.settings_key import describe_settings
 from click.testing import CliRunner
@@ -84,6 +85,29 @@ def test_a_verbose_build_says_why_it_reused_nothing(project, change, reason):
     (line,) = build(project, "--verbose")
 
     assert reason in line
+
+
+def test_every_setting_that_prevents_reuse_is_named(tmp_path):
+    new_project(tmp_path)
+    settings = """hooks: [hook.py]
+plugins: {tags: {}}
+extra: {f: !!python/name:os.getcwd }
+markdown_extensions:
+  codehilite: {}
+  pymdownx.b64: {}
+  pymdownx.snippets: {url_download: true, encoding: utf-16}
+  pymdownx.emoji:
+    emoji_generator: !!python/name:material.extensions.emoji.to_svg
+    options: {custom_icons: [icons]}
+  toc: {slugify: !!python/name:posixpath.join }
+"""
+    write_files(tmp_path, {"mkdocs.en.yml": settings, "hook.py": ""})
+
+    reasons = list_unknown_inputs(load_locale_config(tmp_path, "en", tmp_path / "site"))
+
+    names = ("a hook", "plugin material/tags", "pymdownx.b64", "url_download", "encoding", "custom_icons")
+    for name, reason in zip((*names, "setting extra", "option slugify of toc"), reasons, strict=True):
+        assert name in reason
 
 
 def test_a_verbose_build_names_a_failed_build_as_a_reason(project):

@@ -1,8 +1,10 @@
-"""Loading the MkDocs configuration of a locale."""
+"""Loading the MkDocs configuration of a locale, and reading its log."""
+
+import logging
 
 import pytest
 from apiglot.errors import ConfigError
-from apiglot.site.locale.runner import load_locale_config
+from apiglot.site.locale.runner import capture_build, load_locale_config
 
 from tests.support.small_sources import write
 
@@ -25,3 +27,11 @@ def test_a_missing_plugin_can_be_listed_in_either_file(tmp_path):
 
     with pytest.raises(ConfigError, match=r"there or in mkdocs\.yml.*Install a plugin"):
         load_locale_config(tmp_path, "en", tmp_path / "site")
+
+
+@pytest.mark.parametrize("page", ["a.md", "what's-new.md", "v1.2's news.markdown", "users'/a.md", "README.md's.md"])
+def test_a_warning_belongs_to_the_page_that_it_names(tmp_path, page):
+    with capture_build(tmp_path, "en") as log:
+        logging.getLogger("mkdocs.structure.pages").warning("Doc file '%s' contains a link 'b.md', but", page)
+
+    assert [(page, "contains a link 'b.md', but")] == [(warning.page, warning.message) for warning in log.warnings]

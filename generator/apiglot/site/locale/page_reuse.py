@@ -2,10 +2,10 @@
 
 The hooks in plugin.py lead `PageReuse` through three steps:
 
-1. While MkDocs reads the pages, each one with an unchanged digest skips its conversion to HTML. `skip_conversions`
-   arranges that for generated pages, and `skip_written_conversion` for hand-written ones.
+1. While MkDocs reads the pages, each gets a digest. An unchanged page on the fast route skips its conversion to
+   HTML, which `skip_conversions` arranges. Any other gets its HTML from conversions.py.
 2. `select_pages` compares the "frame": the titles and order that every page shows in its navigation. If that is
-   unchanged too, those pages are "kept". If not, they are converted after all.
+   unchanged too, those pages are "kept". If not, the skipped conversions are made after all.
 3. `link_page` and `finish` hard-link the kept files into the new site.
 """
 # ruff: noqa: PTH103, PTH114, PTH116 - a Path for each of thousands of files would take longer
@@ -16,7 +16,6 @@ from pathlib import Path
 
 import jinja2
 import msgspec
-from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 
@@ -26,7 +25,7 @@ from apiglot.fragments.conversion.page import FastPage, PageConverter
 from apiglot.indexes.records import Indexes, SearchEntry, SearchPage
 from apiglot.record import Record
 from apiglot.site.files import link_file
-from apiglot.site.locale.adapters.private_api import replace_conversion, skip_writing
+from apiglot.site.locale.adapters.private_api import skip_writing
 from apiglot.site.locale.adapters.search import SiteSearch
 from apiglot.site.locale.extras import Extras
 from apiglot.site.locale.home import INTRODUCTION
@@ -50,14 +49,8 @@ class _RenderedPage(Record, frozen=True, kw_only=True):
     added_sections: tuple[SearchEntry, ...]
     files: tuple[str, ...]
     lacks_tree: bool = False
-    title: str | None = None
-    """Only for a hand-written page, whose title can come from its conversion."""
     search: SearchPage | None = None
     """Only for a hand-written page, which is indexed from its HTML."""
-
-    @property
-    def is_hand_written(self) -> bool:
-        return self.title is not None
 
 
 class RenderedPages(Record, frozen=True, kw_only=True):
@@ -119,9 +112,8 @@ class PublishedFiles:
 class PageReuse:
     """Spares the unchanged pages of one MkDocs build their conversion and their theme.
 
-    MkDocs still reads every page, so the navigation, search and link validation cover the whole locale. A generated
-    page is reused if it takes the fast conversion, which reads nothing but the page and logs no warning. A hand-written
-    page is reused if it includes no snippet and had no warning.
+    MkDocs still reads every page, so the navigation, search and link validation cover the whole locale. A page
+    qualifies if the inputs of its conversion are known: it takes the fast route, or conversions.py has its key.
 
     Attributes:
         kept: The pages whose files are linked, by `src_uri`. It is known after `select_pages`.
@@ -144,10 +136,8 @@ class PageReuse:
         self._published = published
         self._page_digests: dict[str, str] = {}
         """The digest of each page that may qualify for reuse, by `src_uri`."""
-        self._hand_written_titles: dict[str, str] = {}
-        """The titles of the hand-written pages in `_page_digests`."""
         self._unconverted: set[str] = set()
-        """The pages whose digest is unchanged, and which therefore skipped their conversion."""
+        """The generated pages whose digest is unchanged, and which therefore skipped their conversion."""
         self._snippet_digests: dict[str, str] = {}
         """The digest of each snippet, by the line that includes it."""
         self._kept_views: dict[str, list[str]] = {}
@@ -170,23 +160,22 @@ class PageReuse:
         if "title" not in page.meta:
             return False  # MkDocs then takes the title from the converted page.
         markdown = page.markdown or ""
-        index = msgspec.msgpack.encode(self._indexes[page.file.src_uri])
         snippets = [self._digest_snippet(line) for line in markdown.split("\n") if _SNIPPET_MARKER in line]
-        key = digest_values(page.meta, digest(markdown.encode()), snippets, digest(index))
+        key = digest_values(page.meta, digest(markdown.encode()), snippets, self._digest_index(page))
         return self._record_and_restore(page, files, key)
 
-    def skip_written_conversion(self, page: Page, markdown: str, config: MkDocsConfig) -> None:
-        """Make a hand-written page, which MkDocs has just read, skip its conversion if it is unchanged."""
-        if _is_hand_written(page) and not _shows_other_pages(page) and not _includes_snippets(markdown, config):
-            replace_conversion(page, self._convert_hand_written)
+    def add_converted_page(self, page: Page, conversion_key: str) -> None:
+        """Record the digest of a page whose HTML is from conversions.py."""
+        src_uri = page.file.src_uri
+        if _shows_other_pages(page):
+            return
+        if _is_hand_written(page):
+            self._page_digests[src_uri] = digest_values(page.meta, conversion_key)
+        elif src_uri in self._indexes and "generated_by" in page.meta:
+            self._page_digests[src_uri] = digest_values(page.meta, conversion_key, self._digest_index(page))
 
-    def _convert_hand_written(self, page: Page, config: MkDocsConfig, files: Files) -> None:
-        is_unchanged = self._record_and_restore(page, files, digest_values(page.meta, page.markdown))
-        if is_unchanged:
-            page.title = self._previous.pages[page.file.src_uri].title
-        else:
-            Page.render(page, config, files)
-        self._hand_written_titles[page.file.src_uri] = str(page.title)
+    def _digest_index(self, page: Page) -> str:
+        return digest(msgspec.msgpack.encode(self._indexes[page.file.src_uri]))
 
     def _record_and_restore(self, page: Page, files: Files, key: str) -> bool:
         """Record a page's digest. If it is unchanged, restore what link validation needs, and return True."""
@@ -231,8 +220,10 @@ class PageReuse:
         return [page for page in unconverted if page.file.src_uri not in self.kept or self.is_printed(page)]
 
     def _keep_intact_pages(self) -> None:
-        for src_uri in self._unconverted:
-            previous = self._previous.pages[src_uri]
+        for src_uri, key in self._page_digests.items():
+            previous = self._previous.pages.get(src_uri)
+            if previous is None or previous.key != key:
+                continue
             if self._published.are_intact(previous.files):
                 self.kept[src_uri] = previous
             else:
@@ -290,11 +281,9 @@ class PageReuse:
         rendered = dict(self.kept)
         for src_uri in self._page_digests.keys() - self.kept.keys():
             page = self._pages[src_uri]
-            title = self._hand_written_titles.get(src_uri)
-            is_hand_written = title is not None
-            took_fast_route = isinstance(page, FastPage) and page.took_fast_route
+            left_fast_route = isinstance(page, FastPage) and not page.took_fast_route
             # An unconverted page qualified in the build that converted it.
-            if is_hand_written or took_fast_route or src_uri in self._unconverted:
+            if not left_fast_route or src_uri in self._unconverted:
                 copies = self._extras.list_copies(page, self._indexes.get(src_uri))
                 rendered[src_uri] = _RenderedPage(
                     key=self._page_digests[src_uri],
@@ -302,8 +291,7 @@ class PageReuse:
                     links=self._links[src_uri],
                     added_sections=search.added_sections.get(src_uri, ()),
                     lacks_tree=src_uri in search.without_tree,
-                    title=title,
-                    search=search.pages.get(page.url) if is_hand_written else None,
+                    search=search.pages.get(page.url) if _is_hand_written(page) else None,
                     files=(page.file.dest_uri, *copies, *data_files.get(src_uri, ())),
                 )
         self.rendered = RenderedPages(frame=self._frame, pages=rendered, print_views=print_views)
@@ -317,12 +305,6 @@ def _is_hand_written(page: Page) -> bool:
 def _shows_other_pages(page: Page) -> bool:
     """Return whether a page's front matter lets it show the content of others, which its digest does not cover."""
     return any(key in page.meta for key in ("groups", "template", INTRODUCTION))
-
-
-def _includes_snippets(markdown: str, config: MkDocsConfig) -> bool:
-    if config.mdx_configs.get("pymdownx.snippets", {}).get("auto_append"):
-        return True
-    return any(line.lstrip(" \t-").startswith(_SNIPPET_MARKER) for line in markdown.splitlines())
 
 
 def _copy_links_by_src_uri(links: Mapping[File, dict[str, str]]) -> dict[str, dict[str, str]]:

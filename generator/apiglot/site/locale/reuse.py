@@ -1,9 +1,10 @@
 """Take the unchanged parts of a locale from the published site: all of it, or single pages and print views.
 
-The cache holds only digests of the output. A file is reused if the published one still has its digest.
+The cache holds digests of the published files. A file is reused if the published one still has its digest.
 
 `PreviousBuild` compares the inputs. If none changed, MkDocs does not run. If a common one such as a setting changed,
-nothing is reused. Otherwise MkDocs runs, and page_reuse.py spares it the unchanged pages.
+no file is reused. Otherwise MkDocs runs, and page_reuse.py spares it the unchanged pages. Whenever MkDocs runs,
+conversions.py spares it the conversion of unchanged Markdown.
 """
 
 from collections.abc import Callable
@@ -15,6 +16,7 @@ from apiglot.cache import digest, read_entry, write_entry
 from apiglot.files.state_folder import CACHE_DIR
 from apiglot.output import format_list
 from apiglot.record import Record
+from apiglot.site.locale.conversions import Conversions
 from apiglot.site.locale.inputs import LocaleInputs
 from apiglot.site.locale.page_reuse import PageReuse, PublishedFiles, RenderedPages
 from apiglot.site.records import BuiltLocale
@@ -41,6 +43,7 @@ class PreviousBuild:
     """The last build of a locale, compared with the inputs of the next one.
 
     Attributes:
+        conversions: Reuses the HTML of each page's Markdown.
         pages: Reuses single pages. None if the theme is not the standard one.
     """
 
@@ -57,14 +60,23 @@ class PreviousBuild:
         """None if nothing can be reused. `_obstacle` then says why."""
         self._published = PublishedFiles(published, entry.files if entry else {})
         rendered = entry.rendered if entry else RenderedPages()
+        self.conversions = Conversions(project, locale)
         self.pages = PageReuse(rendered, self._published) if inputs.has_standard_theme else None
 
-    def list_unchanged_texts(self) -> frozenset[str]:
-        """Return the paths of the pages and snippets that will probably not have to be converted."""
-        if self._entry is None or self.pages is None:
+    def list_unchanged_texts(self, reference: str) -> frozenset[str]:
+        """Return the paths of the pages and snippets that will probably take little time.
+
+        Args:
+            reference: The start of the paths of the reference's pages.
+        """
+        if self._entry is None:
             return frozenset()
         same_digests = self._inputs.texts.items() & self._entry.texts.items()
-        return frozenset(path for path, _ in same_digests)
+        paths = frozenset(path for path, _ in same_digests)
+        if self.pages:
+            return paths
+        # conversions.py leaves out the fast route, so only page_reuse.py can spare the reference.
+        return frozenset(path for path in paths if not path.startswith(reference))
 
     def link_if_unchanged(self, site_dir: Path, load_indexes: Callable[[], bytes]) -> BuiltLocale | None:
         """If no input and no published file has changed, put the files into `site_dir` and return their record."""
@@ -89,10 +101,11 @@ class PreviousBuild:
         # A file was saved during the build, which may have read either version.
         if self._inputs.files.were_modified():
             return
-        rendered = self.pages.rendered if self.pages else RenderedPages()
-        # The next build has to repeat a warning from the conversion of a hand-written page.
+        # The next build has to repeat a warning from the conversion of a page, or from its theme.
         warned = {finding.page for finding in built.findings}
-        pages = {uri: page for uri, page in rendered.pages.items() if not (page.is_hand_written and uri in warned)}
+        self.conversions.save(warned)
+        rendered = self.pages.rendered if self.pages else RenderedPages()
+        pages = {uri: page for uri, page in rendered.pages.items() if uri not in warned}
         entry = _LastBuild(
             common=self._inputs.common,
             texts=self._inputs.texts,

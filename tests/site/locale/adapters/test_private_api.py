@@ -12,8 +12,10 @@ from apiglot.site.locale.adapters.private_api import (
     FailedHandler,
     disable_theme_indexing,
     find_failed_handler,
+    get_converted_title,
     list_blog_paths,
     replace_search_worker,
+    set_converted_title,
     surround_plugin_handlers,
 )
 from apiglot.site.locale.runner import load_locale_config
@@ -21,7 +23,8 @@ from apiglot.site.locale.worker import build_locale
 from mkdocs.commands.build import _build_page, _populate_page
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.plugins import PluginCollection
-from mkdocs.structure.files import File
+from mkdocs.structure.files import File, Files
+from mkdocs.structure.pages import Page
 from mkdocs.utils import get_theme_dir
 
 from tests.fragments.conversion import inside
@@ -71,6 +74,18 @@ def test_private_names_of_mkdocs_take_what_the_preview_hands_them():
     assert ["page", "config", "doc_files", "nav", "env", "dirty", "excluded"] == list(
         inspect.signature(_build_page).parameters
     )
+
+
+def test_a_page_takes_its_title_from_an_earlier_conversion():
+    config = MkDocsConfig()
+    config.update(markdown_extensions=[], mdx_configs={})
+    converted, restored = (Page(None, File("a.md", "docs", "site", use_directory_urls=True), config) for _ in range(2))
+    converted.markdown = restored.markdown = "Big *lamps*\n===\n"
+    converted.render(config, Files([]))
+
+    set_converted_title(restored, get_converted_title(converted))
+
+    assert "Big lamps" == converted.title == restored.title
 
 
 def test_theme_search_stops_indexing_and_names_its_worker_where_expected(tmp_path):

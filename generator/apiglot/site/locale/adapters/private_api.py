@@ -92,6 +92,16 @@ def replace_conversion(page: Page, convert: Callable[[Page, MkDocsConfig, Files]
     vars(page)["render"] = partial(convert, page)
 
 
+def get_converted_title(page: Page) -> str | None:
+    """Return the heading that `Page.render` found. `Page.title` may come from elsewhere, such as `nav` (MkDocs 1.6)."""
+    return page._title_from_render  # noqa: SLF001
+
+
+def set_converted_title(page: Page, title: str | None) -> None:
+    """Give a page the result of `get_converted_title`, in place of a conversion (MkDocs 1.6)."""
+    page._title_from_render = title  # noqa: SLF001
+
+
 def skip_writing(pages: Iterable[Page], env: jinja2.Environment) -> None:
     """Keep pages in the navigation and the events, but neither apply the theme to them nor write them (MkDocs 1.6).
 
