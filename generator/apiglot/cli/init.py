@@ -75,6 +75,8 @@ def init(
         if not sources:
             step = f"write files in model/ or list `sources` in apiglot.yml, then {change_folder}apiglot sync"
             run.info(f"next: {step}")
+            if no_site:
+                run.info("to translate only a site's guides, follow guides/translating-guides.md in the manual")
         elif no_site:
             run.info(f"next: list an export under `outputs` in {folder / 'apiglot.yml'}, or add the plugin to a site")
         else:

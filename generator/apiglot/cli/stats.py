@@ -47,6 +47,7 @@ def stats(run: Run, form: str, locales: tuple[str, ...], limit: int | None, *, v
             untranslated_pages=list_untranslated_pages(project),
             verbose=verbose,
             has_pages=not project.config.exports_only_sources,
+            has_api=not project.has_only_guides,
         )
         for line in lines:
             click.echo(sanitize_line(line))

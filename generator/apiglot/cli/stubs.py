@@ -38,6 +38,7 @@ def stubs(run: Run, config_file: Path | None, *, check: bool) -> None:
         warn_of_no_effect("--project", "here: the site's configuration names the project; choose it with --config-file")
     site = SiteConfig(config_file)
     reference = load_reference(site.settings, site.root)
+    site.settings = reference.effective_settings
     plan = update_stubs(site, reference.select_renderer(site.language), dry_run=check)
     if check and plan:
         written = [file.path for file in (*plan.added, *plan.changed)]
@@ -47,5 +48,5 @@ def stubs(run: Run, config_file: Path | None, *, check: bool) -> None:
     if not run.quiet:
         print_plan(plan, site.docs_dir, limit=20)
     run.info(summarize_plan(plan, site.docs_dir))
-    for name, entries in site.find_missing_entries(reference.watch_paths).items():
+    for name, entries in site.find_missing_entries(reference.watch_paths, has_api=reference.has_api).items():
         click.echo(sanitize_line(f"warning: {site.path}: add {', '.join(entries)} to `{name}`"), err=True)

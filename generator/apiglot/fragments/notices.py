@@ -99,11 +99,13 @@ class Notices:
             sentences.append(escape(self._translate(theme_strings.MODEL_WRITTEN)))
         return " ".join(sentences)
 
-    def add_page_notice(self, html: str, notice: str) -> str:
+    def add_page_notice(self, html: str, notice: str, *, in_host: bool = False) -> str:
         """Return a hand-written page's content with a notice, which is HTML, below its title."""
         direction = "rtl" if is_right_to_left(self._language) else "ltr"
         position = _find_end(html, "</h1>", 0)
         paragraph = f'<p class="notice" lang="{self._language}" dir="{direction}">{notice}</p>'
+        if in_host:  # There, the styles apply only inside this class.
+            paragraph = f'<div class="apiglot page-notice" data-search-exclude>{paragraph}</div>'
         return f"{html[:position]}\n{paragraph}{html[position:]}"
 
     def _add_notices(self, html: str, coverage: PageCoverage, guide_url: str, untranslated: str) -> str:

@@ -21,6 +21,7 @@ from markdown.treeprocessors import Treeprocessor
 
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.guest.embedding import Embedder
+from apiglot.guest.guide_processors import TranslateGuide
 from apiglot.guest.hosts import OWN_HEADING, HostPage, find_host_page
 from apiglot.guest.reference import GuestReference, load_reference
 from apiglot.guest.renderer import Fragment
@@ -30,6 +31,8 @@ from apiglot.writers.markdown import UNDER
 
 _BEFORE_MKDOCSTRINGS = 76
 """mkdocstrings claims every `:::` line at priority 75."""
+_BEFORE_INCLUDES = 100
+"""Snippets, and the macros of Zensical, have priorities up to 35."""
 # The `toc` extension has priority 5, and higher priorities run first.
 _BEFORE_TOC = 5.5
 _AFTER_TOC = 4.5
@@ -61,6 +64,11 @@ class ApiglotExtension(Extension):
         md.parser.blockprocessors.register(_FindDirectives(md.parser), "apiglot", _BEFORE_MKDOCSTRINGS)
         md.treeprocessors.register(_ExpandDirectives(md, self._settings, self._reference), "apiglot", _BEFORE_TOC)
         md.treeprocessors.register(_FinishPage(md), "apiglot-finish", _AFTER_TOC)
+        # The plugin translates pages itself, since the macros of MkDocs run before any extension.
+        if self._reference is None and self._settings.project:
+            md.preprocessors.register(TranslateGuide(md, self._settings), "apiglot-translate", _BEFORE_INCLUDES)
+        else:  # A site that is also built with Zensical lists the extension beside the plugin.
+            md.preprocessors.deregister("apiglot-translate", strict=False)
 
 
 class _FindDirectives(BlockProcessor):

@@ -7,8 +7,10 @@ processor that knows. Without one, the directive still works, in English unless 
 import posixpath
 import re
 import sys
+from collections.abc import Mapping
 from copy import copy
 from html import escape
+from itertools import chain
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
@@ -38,6 +40,11 @@ class HostPage:
     Attributes:
         root: The directory of the site's configuration file.
         source: The page's file, if it has one.
+        src_uri: Its path in `docs_dir`.
+        layout: How that path names its language; see `find_layout`.
+        meta: Its front matter, which an extension may change.
+        escapes_description: Whether the `description` in it is escaped. The themes of MkDocs print it as it is.
+        markdown_settings: Has the site's `markdown_extensions` and `mdx_configs`.
         language: The page's language.
         alternate_urls: The URL of the same page in each other language, relative to this one.
         cache_inputs: The paths whose changes clear the generator's page cache; None if it has no such cache.
@@ -47,6 +54,11 @@ class HostPage:
     def __init__(self) -> None:
         self.root = Path.cwd()
         self.source: Path | None = None
+        self.src_uri = ""
+        self.layout = ""
+        self.meta: dict[str, Any] = {}
+        self.escapes_description = False
+        self.markdown_settings: Mapping[str, Any] = {}
         self.language = ENGLISH
         self.alternate_urls: dict[str, str] = {}
         self.cache_inputs: list[Path] | None = None
@@ -77,6 +89,9 @@ class _MkDocsPage(HostPage):
         self._file, self._files = processor.file, processor.files
         self.root = site_root(processor.config)
         self.source = Path(self._file.abs_src_path) if self._file.abs_src_path else None
+        self.src_uri, self.layout = self._file.src_uri, find_layout(processor.config)
+        self.meta = self._file.page.meta if self._file.page else {}
+        self.markdown_settings = processor.config
         self.language = site_language(processor.config)
         self.is_preview = is_served()
         # mkdocs-static-i18n gives each page its counterparts, by language.
@@ -104,6 +119,10 @@ class _ZensicalPage(HostPage):
         self.root = Path(self._config["root_dir"]).resolve()
         self._docs: Path = self.root / self._config["docs_dir"]
         self.source = self._docs / self._page.path
+        self.src_uri = self._page.path
+        self.meta = self._page.meta
+        self.escapes_description = True
+        self.markdown_settings = self._config
         self.language = self._config["theme"].get("language") or ENGLISH
         self.cache_inputs = [(self.root / path).resolve() for path in self._config["watch"]]
         self.is_preview = sys.argv[1:2] == ["serve"]  # Zensical does not pass its command on to extensions.
@@ -141,7 +160,9 @@ def site_root(config: MkDocsConfig) -> Path:
 
 def site_language(config: MkDocsConfig) -> str:
     """Return the language being built. mkdocs-static-i18n passes it on only to the themes that it knows."""
-    current = getattr(config.plugins.get("i18n"), "current_language", None)
+    i18n = config.plugins.get("i18n")
+    # It has no current language until its own `on_config` has run, which is after Apiglot's.
+    current = getattr(i18n, "current_language", None) or getattr(i18n, "default_language", None)
     return str(current or config.theme.get("language") or config.theme.get("locale") or ENGLISH)
 
 
@@ -149,6 +170,18 @@ def list_site_languages(config: MkDocsConfig) -> list[str]:
     """Return the languages that this run of MkDocs builds, one after another."""
     i18n: Any = config.plugins.get("i18n")
     return list(i18n.build_languages) if uses_static_i18n(config) else [site_language(config)]
+
+
+def list_implied_titles(config: MkDocsConfig) -> dict[str, str]:
+    """Return the `admonition_translations` of mkdocs-static-i18n for the language being built, by lower-case type."""
+    i18n: Any = config.plugins.get("i18n")
+    titles = i18n.current_language_config.admonition_translations if uses_static_i18n(config) else None
+    return {name.lower(): title for name, title in (titles or {}).items()}
+
+
+def find_layout(config: MkDocsConfig) -> str:
+    """Return the `docs_structure` of mkdocs-static-i18n, or "" in a site without it."""
+    return str(config.plugins["i18n"].config["docs_structure"]) if uses_static_i18n(config) else ""
 
 
 def uses_static_i18n(config: MkDocsConfig) -> bool:
@@ -204,20 +237,20 @@ def _remove_controls(html: str) -> str:
     if "data-search-exclude" not in html:
         return html
     content = lxml.html.fragment_fromstring(html, create_parent="div")
-    for element in (*content.find_class("fields"), *content.find_class("apiglot-switch")):
+    for element in chain(*map(content.find_class, ("fields", "apiglot-switch", "page-notice"))):
         if "data-search-exclude" in element.attrib:
             element.drop_tree()
     return str(lxml.html.tostring(content, encoding="unicode"))
 
 
-def label_search_entries(html: str, config: MkDocsConfig) -> str:
-    """Add the language's name to the search entries of a translated fragment, as text that the page does not show.
+def label_search_entries(html: str, config: MkDocsConfig, *, is_translated: bool) -> str:
+    """Add the language's name to the search entries of a translated fragment or page, as hidden text.
 
     mkdocs-static-i18n has one index, in which a type has the same title in every language. It also drops entries that
     equal those of the default language. If that is a page's first entry, Material links its results to `/undefined`.
     """
     i18n: Any = config.plugins.get("i18n")
-    if getattr(i18n, "is_default_language_build", True) or not _OWN_HEADING.search(html):
+    if getattr(i18n, "is_default_language_build", True) or not (is_translated or _OWN_HEADING.search(html)):
         return html
     label = f"<span hidden> ({escape(i18n.current_language_config.name)})</span>"
     html = _OWN_HEADING.sub(lambda heading: heading[0] + label, html)

@@ -4,6 +4,7 @@ Each added page is a stub: a title and a directive such as `::: apiglot page:lig
 expands. `on_files` runs in four steps, because other plugins need to see different files.
 """
 
+import logging
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
@@ -28,10 +29,13 @@ from apiglot.fragments.theme_strings import API_REFERENCE
 from apiglot.fragments.tree import move_tree_types_to_files
 from apiglot.guest.assets import ASSETS, SCRIPT, STYLES, read_assets
 from apiglot.guest.extension import ApiglotExtension
+from apiglot.guest.guides import HEADING_IDS, HostBuild, HostGuides, TranslatedGuide
 from apiglot.guest.hosts import (
     create_page_file,
     exclude_controls_from_search,
+    find_layout,
     label_search_entries,
+    list_implied_titles,
     list_site_languages,
     site_language,
     site_root,
@@ -53,9 +57,12 @@ from apiglot.hosting.settings import is_served, parse_settings
 from apiglot.indexes.navigation import find_shared_sections
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.files import write_file
+from apiglot.site.locale.site_texts import translate_titles
 from apiglot.site.themes import OVERWRITTEN_FORK, is_overwritten_fork
 
+_log = logging.getLogger("mkdocs.plugins.apiglot")
 # MkDocs runs higher priorities first, and the default is 0.
+_FIRST = 101
 _BEFORE_OTHER_PLUGINS = 50
 _BEFORE_STATIC_I18N = -99
 _AFTER_STATIC_I18N = -101
@@ -84,13 +91,17 @@ class GuestPlugin(BasePlugin[_NoOptions]):
     """The kinds that have subpages."""
     _parents: dict[str, str]
     """The page that each subpage belongs to."""
+    _guides: HostGuides | None
+    """Translates the host's guides, if this language has them in a PO file."""
+    _translated: dict[str, TranslatedGuide]
+    """The pages that it has taken."""
 
     def load_config(
         self, options: dict[str, Any], config_file_path: str | None = None
     ) -> tuple[ConfigErrors, ConfigWarnings]:
         """Validate the options."""
         try:
-            self._settings = parse_settings(options)
+            self._options = parse_settings(options)
         except ApiglotError as error:
             raise ValidationError(f"Plugin 'apiglot': {error}") from None
         return super().load_config({}, config_file_path)
@@ -98,26 +109,46 @@ class GuestPlugin(BasePlugin[_NoOptions]):
     def on_config(self, config: MkDocsConfig, /) -> None:
         """Register the directive, the assets and the paths to watch. mkdocs-static-i18n calls this per language."""
         with _reporting_errors():
-            self._reference = load_reference(self._settings, site_root(config))
+            self._reference = load_reference(self._options, site_root(config))
             if is_overwritten_fork(config):
                 self._reference.warn_once(OVERWRITTEN_FORK)
+            self._settings = self._reference.effective_settings
+        self._guide_locale = self._reference.select_guide_locale(site_language(config))
+        self._assets = {STYLES, SCRIPT} if self._reference.has_api else set()
+        if self._guide_locale:
+            self._assets.add(STYLES)
         self._listed_by_hand = set(iter_untitled_entries(config.nav))
         extensions: list[Any] = [item for item in config.markdown_extensions if not isinstance(item, ApiglotExtension)]
         extensions.append(ApiglotExtension(self._settings, self._reference))
+        if self._guide_locale and HEADING_IDS not in extensions:
+            extensions.append(HEADING_IDS)
         config.markdown_extensions = extensions
-        if STYLES not in config.extra_css:
+        if STYLES in self._assets and STYLES not in config.extra_css:
             # First, so that the site's own styles can override it.
             config.extra_css = [STYLES, *config.extra_css]
-        if SCRIPT not in map(str, config.extra_javascript):
+        if SCRIPT in self._assets and SCRIPT not in map(str, config.extra_javascript):
             config.extra_javascript = [*config.extra_javascript, SCRIPT]
         config.watch = list(dict.fromkeys([*config.watch, *map(str, self._reference.watch_paths)]))
 
     def on_pre_build(self, *, config: MkDocsConfig) -> None:
         """Stop for a wrong translation before MkDocs empties `site_dir`, so that the previous site stays."""
-        if self._settings.pages and not is_served():
-            with _reporting_errors():
-                for language in list_site_languages(config):
-                    self._reference.require_publishable(self._reference.select_renderer(language))
+        with _reporting_errors():
+            for language in () if is_served() else list_site_languages(config):
+                if self._settings.pages:
+                    self._reference.require_publishable(self._reference.select_renderer(language).locale)
+                if locale := self._reference.select_guide_locale(language):
+                    self._reference.require_publishable(locale)
+            self._translated = {}
+            self._guides = self._open_guides(config) if self._guide_locale else None
+
+    def _open_guides(self, config: MkDocsConfig) -> HostGuides:
+        build = HostBuild(
+            config, find_layout(config), list_implied_titles(config), escapes_description=False, is_preview=is_served()
+        )
+        guides = HostGuides(self._reference.project, self._guide_locale, build)
+        for line in guides.list_refusals():
+            _log.info("%s", line)
+        return guides
 
     @event_priority(_BEFORE_OTHER_PLUGINS)
     def _announce_pages(self, files: Files, /, *, config: MkDocsConfig) -> None:
@@ -148,6 +179,8 @@ class GuestPlugin(BasePlugin[_NoOptions]):
     def _add_files(self, files: Files, /, *, config: MkDocsConfig) -> None:
         """Add the assets, and the pages that are not there yet."""
         for src_uri, content in read_assets().items():
+            if src_uri not in self._assets:
+                continue
             if copy := files.get_file_from_path(src_uri):
                 files.remove(copy)
             files.append(File.generated(config, src_uri, content=content, inclusion=InclusionLevel.INCLUDED))
@@ -201,8 +234,26 @@ class GuestPlugin(BasePlugin[_NoOptions]):
         """Publish a forwarding page in place of an adopted page that is still on disk."""
         return self._replaced.get(page.file.src_uri)
 
+    @event_priority(_FIRST)
+    def on_page_markdown(self, markdown: str, /, *, page: Page, **_: Any) -> str:
+        """Translate a page of the host as it is written, before other plugins expand its macros and includes."""
+        if not self._guides or page.file.src_uri in self._replaced:
+            return markdown
+        translated = self._guides.translate(page.file.src_uri, page.meta, markdown)
+        # A plugin can write its pages, such as the archive of a blog, in the language of the site.
+        if translated is None or (translated.state is None and page.file.generated_by):
+            return markdown
+        self._translated[page.file.src_uri] = translated
+        return translated.markdown
+
+    @event_priority(_BEFORE_STATIC_I18N)
+    def _translate_nav(self, nav: Navigation, /, *, files: Files, config: MkDocsConfig) -> None:
+        """Translate the titles in `nav`. mkdocs-static-i18n's `nav_translations` then apply to those that remain."""
+        if self._guides:
+            translate_titles(nav, files, config.nav, self._guides.labels)
+
     @event_priority(_AFTER_STATIC_I18N)
-    def on_nav(self, nav: Navigation, /, *, files: Files, **_: Any) -> None:
+    def _add_reference_to_nav(self, nav: Navigation, /, *, files: Files, **_: Any) -> None:
         """Add the reference to the navigation."""
         self._parents = {}
         if not self._settings.pages:
@@ -233,6 +284,8 @@ class GuestPlugin(BasePlugin[_NoOptions]):
         insert_reference(nav, files, reference_title, titles, shared, split_kinds=self._split_kinds)
         place_subpages(files, unlisted)
 
+    on_nav = CombinedEvent(_translate_nav, _add_reference_to_nav)
+
     def on_env(self, _env: object, /, *, files: Files, config: MkDocsConfig, **_: Any) -> None:
         """Accept the site's links to fields that are now on subpages, and prepare the search index."""
         accept_forwarded_links(files, self._parents)
@@ -242,7 +295,14 @@ class GuestPlugin(BasePlugin[_NoOptions]):
         """Let the page load its originals and large trees on demand, and keep the search results of languages apart."""
         html = move_originals_to_files(html, partial(_publish_data, "originals", page, config))
         html = move_tree_types_to_files(html, partial(_publish_data, "trees", page, config))
-        return label_search_entries(html, config)
+        translated = self._translated.get(page.file.src_uri)
+        if self._guides and translated:
+            html = self._guides.add_notice(html, translated)
+        state = translated.state if translated else None
+        if state:
+            # MkDocs collects an anchor before the escapes in it, as in `\_\_init\_\_`, are resolved.
+            page.present_anchor_ids = {*(page.present_anchor_ids or ()), *state.anchors}
+        return label_search_entries(html, config, is_translated=state is not None)
 
     def on_post_page(self, output: str, /, *, page: Page, config: MkDocsConfig, **_: Any) -> str:
         """Keep a split kind's former URL, and make the largest pages of the reference smaller."""

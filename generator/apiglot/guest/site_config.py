@@ -16,10 +16,10 @@ from apiglot.files.plan import relative_path
 from apiglot.guest.assets import SCRIPT, STYLES
 from apiglot.hosting.settings import parse_settings, selects_guest_mode
 from apiglot.mkdocs_helpers import get_yaml_loader, yaml_load
+from apiglot.workspace.site_settings import HOST_FILES
 
 _EXTENSION = "apiglot.guest"
 _PLUGIN = "apiglot"
-_FILE_NAMES = ("zensical.toml", "mkdocs.yml", "mkdocs.yaml")
 
 
 class _Values(msgspec.Struct, frozen=True):
@@ -57,13 +57,13 @@ class SiteConfig:
         theme = self._values.theme if isinstance(self._values.theme, dict) else {}
         self.language = str(theme.get("language") or theme.get("locale") or ENGLISH)
 
-    def find_missing_entries(self, inputs: Iterable[Path]) -> dict[str, list[str]]:
+    def find_missing_entries(self, inputs: Iterable[Path], *, has_api: bool) -> dict[str, list[str]]:
         """Return the entries that the reference needs and the file lacks, by setting."""
         values = self._values
         scripts = [script.get("path") if isinstance(script, dict) else script for script in values.extra_javascript]
         missing = {
             "extra_css": [] if STYLES in values.extra_css else [STYLES],
-            "extra_javascript": [] if SCRIPT in scripts else [SCRIPT],
+            "extra_javascript": [] if SCRIPT in scripts or not has_api else [SCRIPT],
             "watch": find_unwatched(inputs, [(self.root / path).resolve() for path in values.watch], self.root),
         }
         return {name: entries for name, entries in missing.items() if entries}
@@ -111,7 +111,7 @@ def find_site_config() -> Path | None:
 
 
 def _find_file() -> Path | None:
-    return next((Path(name) for name in _FILE_NAMES if Path(name).is_file()), None)
+    return next((Path(name) for name in HOST_FILES if Path(name).is_file()), None)
 
 
 def _find_entry(entries: tuple[str | dict[str, Any], ...] | dict[str, Any], name: str) -> dict[str, object] | None:

@@ -1,7 +1,7 @@
 """The settings that the plugin and the Markdown extension share."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any
 
 import click
@@ -9,11 +9,10 @@ import msgspec
 from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
-from apiglot.config import ENGLISH, language_of
+from apiglot.config import ENGLISH
 from apiglot.document.structure.sitemap import ROOT
 from apiglot.errors import ConfigError
 from apiglot.i18n.built_in.labels import list_label_files
-from apiglot.i18n.languages.locale_matching import have_same_script, rank_locales
 from apiglot.model.suggestions import suggest_name
 from apiglot.record import Record
 
@@ -84,13 +83,6 @@ def convert_options[RecordT: Record](options: Mapping[str, object], cls: type[Re
         # msgspec ends its message with the path of the value: "Expected `bool`, got `str` - at `$.pages`".
         problem, _, name = str(error).partition(" - at `$.")
         raise ConfigError(f"Invalid option {name.rstrip('`')!r}. {problem}.") from None
-
-
-def match_locales(language: str, codes: Sequence[str]) -> list[str]:
-    """Return the locales that can serve a site's language, the best first."""
-    # Themes and catalogs often disagree on whether a language has a region: `pt` and `pt-PT`.
-    regional = [code for code in codes if language_of(code) == language.lower() and have_same_script(code, language)]
-    return list(dict.fromkeys([*rank_locales(language, codes), *regional]))
 
 
 def complete_settings(settings: GuestSettings) -> dict[str, Any]:

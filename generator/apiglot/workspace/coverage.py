@@ -17,6 +17,5 @@ def measure_project(project: ProjectState, locales: Iterable[str], shown: Iterab
 
 def measure_pages(project: ProjectState, locale: str) -> PagesCoverage | None:
     """Return the coverage of the pages that a locale translates in a PO file, or None if it has none."""
-    languages, config = project.languages, project.config
-    originals = f"{config.paths.docs}/{config.source_locale}"
-    return measure_own_pages(languages.page_texts, languages.translations(locale), originals)
+    languages = project.languages
+    return measure_own_pages(languages.page_texts, languages.translations(locale), languages.page_uris)

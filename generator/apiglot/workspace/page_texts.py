@@ -1,22 +1,19 @@
 """Read the hand-written pages that are translated in PO files, for the commands that update the catalogs."""
 
-import posixpath
 from collections.abc import Collection, Iterable
 from functools import partial
 from pathlib import Path
 
 from apiglot.cache import CachedResults, digest
-from apiglot.config import FILE_NAME, ConfigFile
-from apiglot.errors import ConfigError
+from apiglot.config import ConfigFile
 from apiglot.i18n.catalogs.harvested_pages import read_harvested_pages
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.page_lines import find_first_line
 from apiglot.i18n.extraction.page_texts import PageText, SplitPage, create_page_messages, list_page_texts
-from apiglot.listing.files import Folder, list_locale_files, scan_folder, split_page
+from apiglot.listing.files import split_page
 from apiglot.listing.home_page import is_starter
-from apiglot.listing.settings import UNKNOWN, SiteSettings
 from apiglot.listing.translated_pages import find_counterpart, select_catalog_pages
-from apiglot.workspace.site_settings import read_site_settings
+from apiglot.workspace.page_files import find_page_files
 
 
 def read_page_texts(
@@ -30,28 +27,27 @@ def read_page_texts(
     Raises:
         ConfigError: The settings of MkDocs cannot be read, or do not say which pages they withhold.
     """
-
-    def open_folder(locale: str) -> Folder:
-        return scan_folder(root / config.paths.docs / locale, read_site_settings(root, locale))
-
-    source = open_folder(config.source_locale)
-    _require_known_pages(source.settings)
+    files = find_page_files(root, config)
+    files.require_known_pages()
+    source = files.open(config.source_locale)
     borrowers: dict[str, list[str]] = {}
+    translated_files = set()
     for locale in locales:
-        listing = list_locale_files(open_folder(locale), source)
+        own = files.open(locale)
         harvested = read_harvested_pages(root, config.paths.locales, locale).union(harvesting)
-        own = (name for name in listing.own if posixpath.normpath(f"{config.paths.docs}/{locale}/{name}") in harvested)
-        moving = (find_counterpart(name, source) for name in own)
-        for src_uri in select_catalog_pages(config, (*listing.borrowed, *moving)):
+        translated_files |= harvested
+        moving = (find_counterpart(name, source) for name in own.published if files.locate(locale, name) in harvested)
+        for src_uri in select_catalog_pages(config, (*files.list_borrowed(own, source), *moving)):
             borrowers.setdefault(src_uri, []).append(locale)
 
     splits = CachedResults(root, "page-texts", list[PageText])
     pages = []
     for src_uri in sorted(borrowers):
         content = source.read(src_uri)
+        file = files.locate(config.source_locale, src_uri)
         # A new language lacks a home page only until this `sync` gives it a starter of its own.
-        if not is_starter(src_uri, content, config.source_locale):
-            file = posixpath.normpath(f"{config.paths.docs}/{config.source_locale}/{src_uri}")
+        # A host can have a translated file among its originals, which only a harvest tells apart.
+        if not is_starter(src_uri, content, config.source_locale) and file not in translated_files:
             texts = splits.recall((src_uri, digest(content)), partial(_split, src_uri, content))
             pages.append(SplitPage(file, texts, tuple(borrowers[src_uri])))
     splits.save()
@@ -77,17 +73,6 @@ def _list_unlisted_lines(content: bytes) -> list[int]:
     markdown, _ = split_page(content)
     first = find_first_line(content, markdown)
     return [first + markdown.count("\n", 0, position) for position in find_page_parts(markdown).unlisted]
-
-
-def _require_known_pages(settings: SiteSettings) -> None:
-    """Refuse to guess at `draft_docs: !ENV DRAFTS`, since a withheld page would go to translators and models."""
-    for name in ("exclude_docs", "draft_docs"):
-        if settings.values.get(name) is UNKNOWN:
-            message = (
-                f"translations.pages must know which pages are withheld, but only a build knows `{name}` in "
-                f"{settings.files[name].name}; write its patterns there without a tag such as !ENV"
-            )
-            raise ConfigError(message, where=FILE_NAME)
 
 
 def _split(src_uri: str, content: bytes) -> list[PageText]:

@@ -4,6 +4,7 @@ MkDocs' own loader runs Python tags and reads the environment, which can be anot
 of `!ENV` or `!!python/name` is `UNKNOWN`. The files combine as in site/locale/config.py.
 """
 
+import tomllib
 from functools import lru_cache
 from pathlib import Path
 from typing import Any
@@ -16,6 +17,8 @@ from apiglot.listing.settings import UNKNOWN, RelativePath, SiteSettings, merge_
 from apiglot.model.storage.oversized import read_project_file
 
 SHARED_FILE = "mkdocs.yml"
+HOST_FILES = ("zensical.toml", "mkdocs.yml", "mkdocs.yaml")
+"""The configurations of a site that embeds a project, in Zensical's order of preference."""
 _UNKNOWN_PARENT = dict.fromkeys(("hooks", "validation", "markdown_extensions"), UNKNOWN)
 """Stands for the file of `INHERIT: !ENV NAME`."""
 
@@ -51,7 +54,28 @@ def read_site_settings(root: Path, locale: str, *, with_defaults: bool = False) 
     is_complete = len(layers) > 1 or "docs_dir" in own_values
     if not is_complete and shared.is_file():
         layers = [*_read_with_parents(shared, root, loader), *layers]
+    return _combine_layers(layers)
 
+
+def read_host_settings(file: Path, root: Path) -> SiteSettings:
+    """Return the settings in one of the `HOST_FILES`. Errors name it relative to `root`.
+
+    Raises:
+        ConfigError: A file cannot be read or parsed, or an inherited one is missing.
+    """
+    if file.suffix != ".toml":
+        layers = _read_with_parents(file, root, _Loader)
+        if layers[0][1] is _UNKNOWN_PARENT:  # That file may withhold pages.
+            layers.insert(0, (layers[0][0], dict.fromkeys(("exclude_docs", "draft_docs"), UNKNOWN)))
+        return _combine_layers(layers)
+    try:
+        values = tomllib.loads(read_project_file(file).decode("utf-8-sig"))
+    except (OSError, ValueError) as error:
+        raise ConfigError(f"cannot be read: {error}; correct the file", where=relative_path(file, root)) from None
+    return _combine_layers([(file, values.get("project", values))])
+
+
+def _combine_layers(layers: list[tuple[Path, dict[str, Any]]]) -> SiteSettings:
     values: dict[str, Any] = {}
     files: dict[str, Path] = {}
     for file, layer in layers:

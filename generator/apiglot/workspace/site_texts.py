@@ -12,6 +12,7 @@ from urllib.parse import quote
 from msgspec.structs import replace
 
 from apiglot.bundled import is_built_in_template
+from apiglot.config import ConfigFile
 from apiglot.errors import ApiglotError
 from apiglot.files.plan import read_tree, relative_path
 from apiglot.i18n.extraction.messages import TEMPLATE_SUFFIXES, Message, extract_ui_messages
@@ -20,6 +21,7 @@ from apiglot.i18n.extraction.texts import TextPath
 from apiglot.i18n.po.entries import NAV_TITLE, MessageKey
 from apiglot.listing.settings import UNKNOWN, SiteSettings
 from apiglot.workspace.decoding import decode_utf8
+from apiglot.workspace.page_files import HostPageFiles
 from apiglot.workspace.site_settings import SHARED_FILE, read_site_settings
 
 _GETTEXT_CALL = re.compile(rb"(?:\b_|gettext)\s*\(|\{%[-+]?\s*trans\b")
@@ -52,6 +54,16 @@ class SiteTextReader:
                 codes = dict.fromkeys((*(first.locales or ()), locale))
                 messages[message.key] = replace(first, paths=tuple(paths), locales=tuple(codes))
         return list(messages.values())
+
+    def read_host_nav(self, config: ConfigFile, locales: Iterable[str]) -> list[Message]:
+        """Return the titles in the `nav` of the site that embeds the project."""
+        settings = HostPageFiles(self._root, config).settings
+        # Zensical reads `nav` before it runs the Markdown extension, so only the plugin can show these translations.
+        if "nav" not in settings.values or "apiglot" not in settings.index_entries("plugins"):
+            return []
+        titles = extract_nav_titles(settings.values["nav"], self._format_reference(settings.files["nav"]))
+        codes = tuple(locales)
+        return [replace(title, locales=codes) for title in titles]
 
     def _read_locale(self, locale: str) -> list[Message]:
         recorded = [message for message in self._recorded if message.concerns(locale)]

@@ -1,9 +1,8 @@
 """A locale borrows text only from one that its readers can read."""
 
 import pytest
-from apiglot.hosting.settings import match_locales
 from apiglot.i18n.built_in.descriptions import has_built_in
-from apiglot.i18n.languages.locale_matching import rank_locales
+from apiglot.i18n.languages.locale_matching import match_locales, rank_locales
 from apiglot.site.languages import theme_language
 
 

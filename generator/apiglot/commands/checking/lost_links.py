@@ -4,21 +4,24 @@ An included file may define `[price list]: https://…`. The msgid then has only
 translation leads nowhere. Only the definition tells such a link from plain brackets, such as `[optional]`.
 """
 
+import os
 import re
 from collections.abc import Iterator
 from contextlib import suppress
+from pathlib import Path
 
 from markdown import Markdown
 
 from apiglot.commands.checking.site.includes import SNIPPETS, expand_snippet_folder, iter_included_paths
 from apiglot.diagnostics.finding import Finding
 from apiglot.errors import ConfigError
+from apiglot.files.plan import relative_path
 from apiglot.i18n.checks.hits import hit
 from apiglot.i18n.checks.locale import locate_hits
 from apiglot.i18n.po.entries import PoEntry, read_page_uri
 from apiglot.text.literals import CODE_SPAN
 from apiglot.workspace.page_entries import iter_published_blocks
-from apiglot.workspace.site_settings import read_site_settings
+from apiglot.workspace.page_files import find_page_files
 from apiglot.workspace.state import ProjectState
 
 _NAMED_LINK = re.compile(rf"\\.|{CODE_SPAN}|\[(?!\^)(?P<text>[^\[\]]+)\](?:\[(?!\^)(?P<name>[^\[\]]*)\]|(?!\())")
@@ -62,12 +65,17 @@ class LostLinks:
     def _read_included_names(self, src_uri: str) -> frozenset[str]:
         """Return the names that a page's snippets and those of `auto_append` define, in lower case."""
         root, config = self._project.root, self._project.config
-        docs, page = root / config.paths.docs, f"{config.source_locale}/{src_uri}"
-        settings = read_site_settings(root, config.source_locale)
+        files = find_page_files(root, config)
+        source, settings = files.open(config.source_locale), files.settings
+        if src_uri not in source.names:
+            return frozenset()
+        # `docs` has the folder of the pages, as it does in the project's own site.
+        docs = Path(os.path.normpath(root.resolve() / files.get_folder(config.source_locale))).parent
+        page = relative_path(root.resolve() / files.locate(config.source_locale, src_uri), docs)
         bases = [base for base in settings.list_snippet_folders() if isinstance(base, str)]
-        folders = [docs, *(expand_snippet_folder(base, root, docs, page) for base in bases)]
+        folders = [files.snippet_folder, *(expand_snippet_folder(base, files.site_root, docs, page) for base in bases)]
 
-        paths = list(iter_included_paths((docs / page).read_text(encoding="utf-8-sig")))
+        paths = list(iter_included_paths(source.read(src_uri).decode("utf-8-sig")))
         options = settings.index_entries("markdown_extensions").get(SNIPPETS)
         if isinstance(options, dict) and isinstance(options.get("auto_append"), list):
             paths += map(str, options["auto_append"])

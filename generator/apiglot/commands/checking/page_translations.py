@@ -14,13 +14,16 @@ if TYPE_CHECKING:
     from apiglot.diagnostics.finding import Finding
 
 
-def describe_refused_blocks(project: ProjectState, generated: GeneratedSite, locales: Iterable[str]) -> tuple[str, ...]:
+def describe_refused_blocks(
+    project: ProjectState, generated: GeneratedSite | None, locales: Iterable[str]
+) -> tuple[str, ...]:
     """Return the notice of a build that counts the refused translations and quotes the first, or no notice."""
     if not project.config.translations.pages:
         return ()
     lines: list[str] = []
+    list_refused = partial(_list_refused_blocks, project)
     for locale in locales:
-        lines += generated.check_catalogs("refused", locale, partial(_list_refused_blocks, project))
+        lines += generated.check_catalogs("refused", locale, list_refused) if generated else list_refused(locale)
     if not lines:
         return ()
     others = "; `apiglot check` lists all, and the first is at" if len(lines) > 1 else " at"

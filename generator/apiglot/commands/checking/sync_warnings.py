@@ -3,7 +3,6 @@
 from apiglot.commands.checking.model.handwritten import check_handwritten_files
 from apiglot.commands.checking.model.stored import check_types, report_unchecked_source
 from apiglot.commands.checking.model.written_files import list_written_files
-from apiglot.commands.checking.settings import find_idle_page_patterns
 from apiglot.commands.checking.site.description_links import check_description_links
 from apiglot.commands.checking.source_status import list_release_warnings
 from apiglot.commands.importing.tracking import iter_unchecked_sources, list_missing_sources
@@ -18,8 +17,6 @@ def list_sync_warnings(project: ProjectState, *, has_imported: bool, has_changes
     findings = apply_ignores(written, project.config.checks.ignore, {}, ())
     mistakes = [finding for finding in findings if finding.line and finding.severity != "notice"]
     warnings = [f"{finding.file}:{finding.line}: {finding.advice}" for finding in mistakes]
-    idle_patterns = apply_ignores(find_idle_page_patterns(project), project.config.checks.ignore, {}, ())
-    warnings += [f"{idle.file}: {idle.advice}" for idle in idle_patterns if idle.check == "setting-unused"]
     if has_changes and project.config.translations.pages:
         from apiglot.workspace.page_texts import describe_unlisted_prose  # noqa: PLC0415 - few projects need it
 

@@ -22,6 +22,7 @@ class Backlog(Record, frozen=True, kw_only=True):
     """The share of the reference's words that pages show in translation, as in `apiglot stats`."""
     own_pages_percent: int | None = None
     """The same for the hand-written pages; None if the locale translates none in a PO file."""
+    has_api: bool = True
     untranslated: int = 0
     """Includes the drafts that are still partly English."""
     outdated: int = 0
@@ -44,6 +45,8 @@ class Backlog(Record, frozen=True, kw_only=True):
         """`96% translated`, or `reference 96% translated, own pages 57%`."""
         if self.own_pages_percent is None:
             return f"{self.percent}% translated"
+        if not self.has_api:
+            return f"{self.own_pages_percent}% translated"
         return f"reference {self.percent}% translated, own pages {self.own_pages_percent}%"
 
 
@@ -84,6 +87,7 @@ def _collect_backlog(
         locale=locale,
         percent=measure_messages(shown, translations).percent,
         own_pages_percent=own_pages.total.percent if own_pages else None,
+        has_api=not project.has_only_guides,
         files=dict(outdated_first),
         untranslated_files=dict(files_by_job["untranslated"]),
         outdated_files=dict(files_by_job["outdated"]),

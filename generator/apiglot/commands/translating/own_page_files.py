@@ -11,7 +11,7 @@ from apiglot.config import ConfigFile
 from apiglot.errors import ConfigError
 from apiglot.files.ownership.signatures import is_generated_page
 from apiglot.harvest.own_pages.texts import SplitFile, TranslatedFile, split_texts
-from apiglot.listing.files import Folder, is_page, list_locale_files, split_page
+from apiglot.listing.files import Folder, is_page, split_page
 from apiglot.listing.home_page import is_starter
 from apiglot.listing.translated_pages import (
     CHECKSUM_KEY,
@@ -21,8 +21,8 @@ from apiglot.listing.translated_pages import (
     read_front_matter,
     select_catalog_pages,
 )
-from apiglot.workspace.locale_files import read_folder
 from apiglot.workspace.original_history import find_originals
+from apiglot.workspace.page_files import PageFiles, find_page_files
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.snippets import PARTIALS, is_partial
 
@@ -44,13 +44,13 @@ def find_own_files(project: ProjectState, locale: str, paths: Sequence[Path]) ->
         ConfigError: A path has no page, or the settings of MkDocs cannot be read.
     """
     config = project.config
-    source = read_folder(project.root, config, config.source_locale)
-    own = read_folder(project.root, config, locale)
-    given = _list_given_pages(project.root / config.paths.docs / locale, own, paths)
+    files = find_page_files(project.root, config)
+    source, own = files.open(config.source_locale), files.open(locale)
+    given = _list_given_pages(project.root, files, locale, paths)
     written = [name for name in given if not (is_partial(name) or is_generated_page(own.read(name)))]
 
     after_deletion = Folder(frozenset(own.names).difference(written), own.read, own.settings)
-    in_catalog = select_catalog_pages(config, list_locale_files(after_deletion, source).borrowed)
+    in_catalog = select_catalog_pages(config, files.list_borrowed(after_deletion, source))
     originals, skipped = {}, {}
     for name in written:
         src_uri = find_counterpart(name, source)
@@ -58,10 +58,10 @@ def find_own_files(project: ProjectState, locale: str, paths: Sequence[Path]) ->
         if not reason and own.read(name) == source.read(src_uri):
             reason = "it is a copy of its original, or a link to it"
         if reason:
-            skipped[_locate(config, locale, name)] = reason
+            skipped[files.locate(locale, name)] = reason
         else:
             originals[name] = src_uri
-    return OwnFiles(_read_files(project, locale, originals, own, source), skipped, len(given) - len(written))
+    return OwnFiles(_read_files(project, files, locale, originals), skipped, len(given) - len(written))
 
 
 def find_name_in_folder(path: Path, folder: Path) -> str | None:
@@ -74,14 +74,19 @@ def find_name_in_folder(path: Path, folder: Path) -> str | None:
     return None
 
 
-def _list_given_pages(folder: Path, own: Folder, paths: Iterable[Path]) -> list[str]:
-    pages = [name for name in own.names if is_page(name)]
+def _list_given_pages(root: Path, files: PageFiles, locale: str, paths: Iterable[Path]) -> list[str]:
+    home = files.get_folder(locale)
+    folder = Path(os.path.normpath(root.resolve() / home))
+    # In a host, the file `fees.uk.md` is the page `fees.md`.
+    pages = {
+        posixpath.relpath(files.locate(locale, uri), home): uri for uri in filter(is_page, files.open(locale).names)
+    }
     given: set[str] = set()
     for path in paths:
         start = find_name_in_folder(path, folder)
         if start is None:
             raise ConfigError("is not one of the site's own pages; harvest it in another run", where=str(path))
-        found = [name for name in pages if start in {".", name} or name.startswith(f"{start}/")]
+        found = [src_uri for name, src_uri in pages.items() if start in {".", name} or name.startswith(f"{start}/")]
         if not found:
             raise ConfigError("has no Markdown page" if path.exists() else "does not exist", where=str(path))
         given.update(found)
@@ -113,20 +118,21 @@ def _explain_original(config: ConfigFile, src_uri: str, source: Folder, in_catal
 
 
 def _read_files(
-    project: ProjectState, locale: str, originals: dict[str, str], own: Folder, source: Folder
+    project: ProjectState, files: PageFiles, locale: str, originals: dict[str, str]
 ) -> list[TranslatedFile]:
     """Split the files that are the keys of `originals`, and the revisions of the originals that they record."""
     config = project.config
+    source, own = files.open(config.source_locale), files.open(locale)
     behind = {}
     for name, src_uri in originals.items():
         checksum = read_checksum(read_front_matter(own.read(name)))
         if checksum and checksum != compute_checksum(source.read(src_uri)):
-            behind[name] = (project.root / _locate(config, config.source_locale, src_uri), checksum)
+            behind[name] = (project.root / files.locate(config.source_locale, src_uri), checksum)
     earlier = find_originals(behind.values())
 
     # A translation includes its language's partials, and so does the original once the language borrows it.
     own_partials = re.compile(rf"(8<.*[\"'/]){re.escape(locale)}(?=/{PARTIALS}/)".encode())
-    files = []
+    translations = []
     for name, src_uri in originals.items():
         content = own_partials.sub(rb"\g<1>" + config.source_locale.encode(), own.read(name))
         today = _split(src_uri, source.read(src_uri))
@@ -137,22 +143,18 @@ def _read_files(
         elif read_checksum(read_front_matter(content)):
             recorded = today
         file = TranslatedFile(
-            path=_locate(config, locale, name),
-            original_path=_locate(config, config.source_locale, src_uri),
+            path=files.locate(locale, name),
+            original_path=files.locate(config.source_locale, src_uri),
             translation=_split(src_uri, content),
             today=today,
             recorded=recorded,
             is_behind=name in behind,
         )
-        files.append(file)
-    return files
+        translations.append(file)
+    return translations
 
 
 def _split(src_uri: str, content: bytes) -> SplitFile:
     markdown, meta = split_page(content)
     meta.pop(CHECKSUM_KEY, None)
     return split_texts(src_uri, content, markdown, meta)
-
-
-def _locate(config: ConfigFile, locale: str, name: str) -> str:
-    return posixpath.normpath(f"{config.paths.docs}/{locale}/{name}")

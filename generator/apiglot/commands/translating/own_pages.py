@@ -23,12 +23,13 @@ from apiglot.harvest.storing import mark_kept, mark_unaccepted, rank_candidates
 from apiglot.i18n.catalogs.harvested_pages import plan_harvested_pages
 from apiglot.i18n.extraction.texts import OWN_PAGES
 from apiglot.listing.files import is_page
+from apiglot.workspace.page_files import find_page_files
 from apiglot.workspace.state import ProjectState
 
 
 def names_own_pages(project: ProjectState, locale: str, paths: Sequence[Path]) -> bool:
     """Return whether a path has pages of a language's own folder. That can also have a translated OpenAPI document."""
-    folder = project.root / project.config.paths.docs / locale
+    folder = project.root / find_page_files(project.root, project.config).get_folder(locale)
     for path in paths:
         has_pages = is_page(path.name) or any(is_page(file.name) for file in path.rglob("*"))
         if has_pages and find_name_in_folder(path, folder) is not None:

@@ -2,11 +2,13 @@
 
 import re
 from functools import cached_property
+from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import unquote
 
 from apiglot.document.nodes import DefinitionPage, ParametersPage
 from apiglot.document.usage import map_usage
+from apiglot.files.plan import relative_path
 from apiglot.i18n.extraction.messages import match_pattern
 from apiglot.i18n.extraction.unsegmented import create_unsegmented_key
 from apiglot.i18n.po.entries import MessageKey
@@ -52,6 +54,9 @@ class PageFinder:
             return None
         if value in self.names:
             return NamedPages(frozenset(self.names[value]))
+        file = relative_path(Path(value).resolve(), self._project.root.resolve())
+        if original := self._project.languages.page_uris.get(file):
+            return NamedPages(frozenset({original}))
         address = unquote(re.split(r"[?#]", value)[0]).replace("\\", "/")
         if "/" not in address:
             return None

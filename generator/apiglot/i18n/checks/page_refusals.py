@@ -19,7 +19,7 @@ from apiglot.diagnostics.registry import CATEGORIES, IDS_BY_NAME
 from apiglot.diagnostics.suppression import apply_ignores, apply_levels
 from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.checks.dismissals import list_dismissed_checks
-from apiglot.i18n.extraction.texts import OWN_PAGES
+from apiglot.i18n.extraction.texts import OWN_PAGES, parse_reference
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.i18n.po.entries import PoEntry, read_page_uri
@@ -113,4 +113,6 @@ class PageChecks:
     def _locate(self, finding: Finding, entry: PoEntry) -> Finding:
         config = self._config
         page = posixpath.normpath(f"{config.paths.docs}/{config.source_locale}/{read_page_uri(entry.msgctxt)}")
+        if entry.references and not config.site:  # Only `sync` knows where a host keeps its pages.
+            page = parse_reference(entry.references[0]).owner
         return replace(finding, file=self._file, line=entry.lineno, path=page, page=page)

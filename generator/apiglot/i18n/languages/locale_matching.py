@@ -1,8 +1,10 @@
 """Find the locale that can stand in for another: `ja` for `ja-JP`, but never `sr` (Cyrillic) for `sr-Latn`."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from functools import cache
 from typing import NamedTuple
+
+from apiglot.config import language_of
 
 _ALIASES = {"sh": "sr_latn", "tl": "fil"}
 """Old codes, which Material still uses."""
@@ -15,6 +17,13 @@ class _Subtags(NamedTuple):
     language: str
     script: str = ""
     region: str = ""
+
+
+def match_locales(language: str, codes: Sequence[str]) -> list[str]:
+    """Return the locales that can serve a site's language, the best first."""
+    # Themes and catalogs often disagree on whether a language has a region: `pt` and `pt-PT`.
+    regional = [code for code in codes if language_of(code) == language.lower() and have_same_script(code, language)]
+    return list(dict.fromkeys([*rank_locales(language, codes), *regional]))
 
 
 def rank_locales(locale: str, candidates: Iterable[str]) -> list[str]:

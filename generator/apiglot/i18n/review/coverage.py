@@ -4,9 +4,8 @@ Percentages count words, since a paragraph is more work than a label. Hand-writt
 new guide could take a language below its `min_coverage`.
 """
 
-import posixpath
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from functools import cache, partial
 from typing import NamedTuple
 
@@ -207,8 +206,10 @@ def measure_messages(messages: Iterable[Message], translations: Translations) ->
     return _measure_locale(translations, messages, kinds={}).total
 
 
-def measure_own_pages(messages: Iterable[Message], translations: Translations, folder: str) -> PagesCoverage | None:
-    """Return the coverage of the blocks of hand-written pages. `folder` has the originals, as `docs/en` does."""
+def measure_own_pages(
+    messages: Iterable[Message], translations: Translations, src_uris: Mapping[str, str]
+) -> PagesCoverage | None:
+    """Return the coverage of the blocks of hand-written pages. `src_uris` has the name of each, by its file."""
     blocks = [message for message in messages if message.concerns(translations.locale) and not message.is_optional]
     if not blocks:
         return None
@@ -222,7 +223,7 @@ def measure_own_pages(messages: Iterable[Message], translations: Translations, f
     for file, members in sorted(by_file.items()):
         # All pages share the title of `!!! note`, so it also names those that this locale translates as files.
         if any(message.msgctxt != PAGE_TEXT for message in members):
-            pages.append(CoveragePart(name=posixpath.relpath(file, folder), coverage=_add_up(members, find_status)))
+            pages.append(CoveragePart(name=src_uris[file], coverage=_add_up(members, find_status)))
     return PagesCoverage(total=_add_up(blocks, find_status), pages=tuple(pages))
 
 

@@ -36,6 +36,7 @@ def format_stats(  # noqa: PLR0913 - all but the first are optional
     untranslated_pages: Mapping[str, Sequence[str]] | None = None,
     verbose: bool = False,
     has_pages: bool = True,
+    has_api: bool = True,
 ) -> Iterator[str]:
     """Yield a table for each locale, with the most remaining work first, followed by the order of that work."""
     steps = steps or {}
@@ -43,14 +44,13 @@ def format_stats(  # noqa: PLR0913 - all but the first are optional
     untranslated_pages = untranslated_pages or {}
     for locale in stats:
         code = locale.locale
-        yield from _format_table(locale, verbose=verbose)
-        yield from _format_origins(locale.total)
-        if locale.built_in_labels:
-            yield f"Built-in labels (model-written, not counted above): {locale.built_in_labels}"
-        if locale.built_in_descriptions:
-            yield f"Built-in standard descriptions (model-written, not counted above): {locale.built_in_descriptions}"
-        if locale.own_pages:
-            yield from _format_pages_table(locale.own_pages, verbose=verbose)
+        if has_api:
+            yield from _format_reference(locale, verbose=verbose)
+        if locale.own_pages and has_api:
+            yield f"Your own pages in {OWN_PAGES}.po (not counted above):"
+            yield from _format_pages_table(locale.own_pages, "all pages", verbose=verbose)
+        elif locale.own_pages:
+            yield from _format_pages_table(locale.own_pages, code, verbose=verbose)
         if pages := untranslated_pages.get(code):
             yield f"Your own pages to translate (not counted above): {format_list(pages, len(pages) if verbose else 1)}"
         untranslated = steps.get(code, ())
@@ -62,6 +62,8 @@ def format_stats(  # noqa: PLR0913 - all but the first are optional
                 title = STEP_TITLES[step.name] if has_pages else STEP_TITLES[step.name].removesuffix(" (collapsed)")
                 if verb == "Review" and step in untranslated:
                     title = "Then translate titles and overrides (not counted)"
+                if not has_api:
+                    title = title.removesuffix(" (counted apart)")
                 rows.append((f"  {number}. {title}", _format_size(len(step.messages), step.words)))
             yield from _align(rows)
         yield ""
@@ -78,6 +80,15 @@ def choose_work(
         titles = [step for step in steps if step.name == "site"]
         return "Review", (*review_steps, *titles)
     return "Translate", steps
+
+
+def _format_reference(locale: LocaleStats, *, verbose: bool) -> Iterator[str]:
+    yield from _format_table(locale, verbose=verbose)
+    yield from _format_origins(locale.total)
+    if locale.built_in_labels:
+        yield f"Built-in labels (model-written, not counted above): {locale.built_in_labels}"
+    if locale.built_in_descriptions:
+        yield f"Built-in standard descriptions (model-written, not counted above): {locale.built_in_descriptions}"
 
 
 def _format_table(locale: LocaleStats, *, verbose: bool) -> Iterator[str]:
@@ -101,12 +112,11 @@ def _format_table(locale: LocaleStats, *, verbose: bool) -> Iterator[str]:
         yield from _describe_hidden_rows(parts, len(shown[noun]), noun)
 
 
-def _format_pages_table(own_pages: PagesCoverage, *, verbose: bool) -> Iterator[str]:
+def _format_pages_table(own_pages: PagesCoverage, name_of_total: str, *, verbose: bool) -> Iterator[str]:
     pages = _rank(own_pages.pages)
     shown = pages if verbose else _keep_most_urgent(pages)
-    rows = [_format_row("all pages", own_pages.total)]
+    rows = [_format_row(name_of_total, own_pages.total)]
     rows += [_format_row(f"  {page.name}", page.coverage) for page in shown]
-    yield f"Your own pages in {OWN_PAGES}.po (not counted above):"
     yield from _align_table(rows, has_drafts=bool(own_pages.total.drafts))
     yield from _describe_hidden_rows(pages, len(shown), "page")
 

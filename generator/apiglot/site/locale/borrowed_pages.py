@@ -126,7 +126,7 @@ class BorrowedPages:
         if not page.meta.get("groups"):
             page.content = self._mark_text(self._add_notice(before))
         elif _has_open_container(before):  # Such as a tab around `<!-- kinds -->`, which cannot be cut in two.
-            page.content = self._mark_text(self._add_notice(before + _wrap(generated, self._locale) + after))
+            page.content = self._mark_text(self._add_notice(before + wrap_in_language(generated, self._locale) + after))
         elif before.strip():
             page.content = self._mark_opening(before) + generated + self._mark_text(after)
         else:
@@ -155,7 +155,9 @@ class BorrowedPages:
 
     def _mark_text(self, html: str) -> str:
         is_opposite = is_right_to_left(self._source) != is_right_to_left(self._locale)
-        return _wrap(self._mark_partials(html), self._source, is_opposite=is_opposite) if html.strip() else ""
+        return (
+            wrap_in_language(self._mark_partials(html), self._source, is_opposite=is_opposite) if html.strip() else ""
+        )
 
     def _mark_contents(self, entries: Iterable[AnchorLink], generated: str, translated: Container[str] = ()) -> None:
         for entry in entries:
@@ -199,7 +201,7 @@ def _has_open_container(html: str) -> bool:
     return any(html.count(f"<{tag}") > html.count(f"</{tag}>") for tag in _CONTAINERS)
 
 
-def _wrap(html: str, locale: str, *, is_opposite: bool = False) -> str:
+def wrap_in_language(html: str, locale: str, *, is_opposite: bool = False) -> str:
     """Give HTML a language. If it runs in the direction opposite to the page's, reference.css mirrors its layout."""
     classes = ' class="opposite"' if is_opposite else ""
     return f"<div {_format_language(locale)}{classes}>\n{html}\n</div>"

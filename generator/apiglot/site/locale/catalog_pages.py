@@ -9,12 +9,10 @@ from collections.abc import Collection, Iterable, Mapping, MutableMapping, Seque
 from functools import cached_property
 from html import escape
 from pathlib import Path
+from types import MappingProxyType
 from typing import Any
 
 from markdown import Markdown
-from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.plugins import get_plugin_logger
-from mkdocs.structure.pages import Page
 
 from apiglot.config import PSEUDO_LOCALE, ConfigFile
 from apiglot.document import phrases
@@ -30,7 +28,6 @@ from apiglot.i18n.review.coverage import Coverage
 from apiglot.i18n.translations import Localized, Translations
 from apiglot.indexes.records import PageCoverage
 from apiglot.listing.translated_pages import select_catalog_pages
-from apiglot.site.locale.folders import SiteFolders
 from apiglot.site.locale.page_translation import TRANSLATION, PageTranslation
 from apiglot.text.page_blocks import Heading, PageBlock, find_page_parts
 from apiglot.text.translated.direction import is_right_to_left
@@ -39,7 +36,6 @@ from apiglot.text.translated.page_markup import join_lines
 from apiglot.text.translated.page_rewriting import format_translation, rewrite_page
 from apiglot.text.translated.page_signs import escape_title
 
-_log = get_plugin_logger("apiglot")
 _HEADING_ID = re.compile(r'^<h1\b[^>]* id="([^"]*)"|^<p>#', re.MULTILINE)
 """With pymdownx.saneheaders, `#123 is fixed` is a paragraph."""
 _WITH_BADGE = frozenset({"paragraph", "list item", "cell", "link"})
@@ -52,16 +48,33 @@ class CatalogPages:
     """Translates the pages of one locale's build."""
 
     def __init__(
-        self, project: ConfigFile, folders: SiteFolders, config: MkDocsConfig, notices: Notices, labels: Translations
+        self,
+        root: Path,
+        project: ConfigFile,
+        markdown_settings: Mapping[str, Any],
+        labels: Translations,
+        *,
+        implied_titles: Mapping[str, str] = MappingProxyType({}),
     ) -> None:
-        self._folders = folders
-        self._config = config
-        self._notices = notices
+        """Load the catalog.
+
+        Args:
+            root: The project.
+            project: Its settings.
+            markdown_settings: The site's settings, of which `markdown_extensions` and `mdx_configs` are read.
+            labels: The labels of the locale.
+            implied_titles: The site's own translations for the title of `!!! note`, by that type.
+        """
+        self._root = root
+        self._locale = labels.locale
+        self._markdown_settings = markdown_settings
+        self._notices = Notices(labels.locale, labels.ui)
         self._labels = labels
+        self._implied_titles = implied_titles
         self._project = project
-        self._catalog = Path(folders.root, self._project.paths.locales, folders.locale, f"LC_MESSAGES/{OWN_PAGES}.po")
+        self._catalog = Path(root, project.paths.locales, self._locale, f"LC_MESSAGES/{OWN_PAGES}.po")
         self._stamp = stamp_file(self._catalog)
-        self._translations = load_page_translations(folders.locale, folders.root)
+        self._translations = load_page_translations(self._locale, root)
         self._shown: dict[str, dict[MessageKey, Localized]] = {}
         """The texts of each page that was read, by `src_uri`."""
 
@@ -74,42 +87,42 @@ class CatalogPages:
         stamp = stamp_file(self._catalog)
         if stamp == self._stamp:
             return set()
-        self._translations = load_page_translations(self._folders.locale, self._folders.root)
+        self._translations = load_page_translations(self._locale, self._root)
         self._stamp = stamp
         return {src_uri for src_uri, texts in self._shown.items() if self._look_up(texts) != texts}
 
-    def translate(self, page: Page, markdown: str) -> str:
+    def translate(self, src_uri: str, meta: MutableMapping[str, Any], markdown: str) -> str:
         """Return a borrowed page's Markdown, and translate its front matter. With no translation, change nothing."""
-        src_uri = page.file.src_uri
         if not select_catalog_pages(self._project, [src_uri]):
             return markdown
         blocks, headings, _ = find_page_parts(markdown)
-        keys = list_page_keys(src_uri, page.meta, blocks)
+        keys = list_page_keys(src_uri, meta, blocks)
         self._shown[src_uri] = self._look_up(keys)
         texts = [self._shown[src_uri][key] for key in keys]
         if not any(map(self._is_translated, texts)):
-            self._advise_sync(src_uri, keys)
             return markdown
 
-        meta_texts = dict(zip(list_meta_texts(page.meta), texts, strict=False))
+        meta_texts = dict(zip(list_meta_texts(meta), texts, strict=False))
         block_texts = list(zip(blocks, texts[len(meta_texts) :], strict=True))
         translated_starts = {block.start for block, text in block_texts if self._is_translated(text)}
         anchors = self._find_anchors(markdown, headings)
         coverage = self._measure([text for key, text in self._shown[src_uri].items() if not is_optional(key)])
-        page.meta[TRANSLATION] = PageTranslation(
+        meta[TRANSLATION] = PageTranslation(
             # The pseudo-locale has no translator to tell.
-            notice="" if self._folders.locale == PSEUDO_LOCALE else self._notices.describe_written_page(coverage),
+            notice="" if self._locale == PSEUDO_LOCALE else self._notices.describe_written_page(coverage),
             is_mostly_untranslated=coverage.is_mostly_english,
-            has_title=self._has_translated_title(page, meta_texts, headings[:1], translated_starts),
+            has_title=self._has_translated_title(meta, meta_texts, headings[:1], translated_starts),
             anchors=tuple(anchors.values()),
             translated_anchors=tuple(anchor for start, anchor in anchors.items() if start in translated_starts),
         )
-        self._translate_meta(page.meta, meta_texts)
+        self._translate_meta(meta, meta_texts)
 
         changes = []
         for block, text in block_texts:
             if self._is_translated(text):
                 changes.append((block, self._format_translation(block, text, markdown)))
+            elif block.is_implicit and block.msgid.lower() in self._implied_titles:
+                changes.append((block, self._implied_titles[block.msgid.lower()]))
             elif is_optional(text.key):
                 continue
             # A tag would hide a formula from an extension that looks for it at the start of a block.
@@ -134,12 +147,14 @@ class CatalogPages:
             meta[NAV_SECTIONS] = renamed
         meta.update(translated)
 
-    def _advise_sync(self, src_uri: str, keys: Sequence[MessageKey]) -> None:
-        """Tell a writer why a renamed page has lost its translations. In CI, `check` reports that, and builds pass."""
+    def advise_sync(self, src_uri: str) -> str:
+        """Return why a renamed page has lost its translations, or "". In CI, `check` reports that, and builds pass."""
+        keys = self._shown.get(src_uri, {})
         entries = [self._translations.entry(msgid, context) for context, msgid in keys if context != PAGE_TEXT]
-        if self._config.extra.get("live") and entries and not any(entries):
-            advice = "run `apiglot sync`, which also brings along the translations of a renamed page"
-            _log.warning("Doc file '%s': is not in %s.po yet; %s", src_uri, OWN_PAGES, advice)
+        if not entries or any(entries):
+            return ""
+        advice = "run `apiglot sync`, which also brings along the translations of a renamed page"
+        return f"is not in {OWN_PAGES}.po yet; {advice}"
 
     def _look_up(self, keys: Iterable[MessageKey]) -> dict[MessageKey, Localized]:
         return {(context, msgid): self._translations.lookup(msgid, context) for context, msgid in keys}
@@ -148,10 +163,14 @@ class CatalogPages:
         return text.state != "fallback"
 
     def _has_translated_title(
-        self, page: Page, meta_texts: Mapping[str, Localized], first_heading: Sequence[Heading], translated: set[int]
+        self,
+        meta: Mapping[str, Any],
+        meta_texts: Mapping[str, Localized],
+        first_heading: Sequence[Heading],
+        translated: set[int],
     ) -> bool:
         """Follow MkDocs, which takes a title from the front matter, or else from `# Fees`, or from the file's name."""
-        if "title" in page.meta:
+        if "title" in meta:
             return "title" in meta_texts and self._is_translated(meta_texts["title"])
         return any(heading.level == 1 and heading.start in translated for heading in first_heading)
 
@@ -170,7 +189,7 @@ class CatalogPages:
         return self._labels.gettext(phrases.DRAFT.msgid, phrases.DRAFT.context)
 
     def _mark_untranslated(self, written: str, block: PageBlock, coverage: PageCoverage) -> str:
-        source = self._folders.lender
+        source = self._project.source_locale
         # On a page that is mostly untranslated, one notice replaces the badges.
         has_badge = block.kind in _WITH_BADGE and not coverage.is_mostly_english
         direction = "rtl" if is_right_to_left(source) else "ltr"
@@ -202,8 +221,9 @@ class CatalogPages:
     def _converter(self) -> Markdown:
         """Has the site's own `slugify`, and the extensions that change a heading's text, such as that for icons."""
         # A plugin's extension is an object, which records what it converts. `auto_append` would add other headings.
-        names = [name for name in self._config.markdown_extensions if isinstance(name, str)]
+        names = [name for name in self._markdown_settings["markdown_extensions"] if isinstance(name, str)]
         extensions = [name for name in names if name != "pymdownx.snippets"]
         # `baselevel` would turn `<h1>` into another tag.
-        toc = {**self._config.mdx_configs.get("toc", {}), "baselevel": 1}
-        return Markdown(extensions=extensions, extension_configs={**self._config.mdx_configs, "toc": toc})
+        configs = self._markdown_settings["mdx_configs"]
+        toc = {**configs.get("toc", {}), "baselevel": 1}
+        return Markdown(extensions=extensions, extension_configs={**configs, "toc": toc})

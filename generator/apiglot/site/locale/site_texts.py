@@ -24,6 +24,7 @@ from apiglot.i18n.po.entries import NAV_TITLE, MessageKey
 from apiglot.i18n.translations import Translations
 from apiglot.site.locale.config import list_overridden_settings
 from apiglot.site.locale.folders import SiteFolders
+from apiglot.text.translated.page_signs import escape_title
 
 _PERCENT = re.compile(r"%(?:%|\(\w+\)|[\d.]*[sdif])?")
 """`%%`, the start of `%(name)s`, `%s`, or else a percent sign that is text."""
@@ -36,11 +37,17 @@ def translate_nav(
 
     Call it after the `on_nav` of hooks and plugins, which find items by their written titles.
     """
-    written = dict(iter_nav_titles(folders.settings(folders.locale).values.get("nav")))
-    if not written or folders.locale == translations.source.locale:
+    setting = folders.settings(folders.locale).values.get("nav")
+    if not setting or folders.locale == translations.source.locale:
         return
     if "nav" in list_overridden_settings(folders.root, folders.locale, config):
         return
+    translate_titles(nav, files, setting, translations)
+
+
+def translate_titles(nav: Navigation, files: Files, setting: object, translations: Translations) -> None:
+    """Translate the titles that are written in a `nav` setting."""
+    written = dict(iter_nav_titles(setting))
     # A page that a hook has taken out of the sidebar still has its title.
     pages = [file.page for file in files.documentation_pages() if file.page]
     # All are read first: a page can occur twice, and its translation can equal another title.
@@ -48,7 +55,7 @@ def translate_nav(
     for item, msgid in msgids:
         translated = translations.gettext(msgid, NAV_TITLE) if msgid in written else msgid
         if translated != msgid:
-            item.title = _escape_title(unescape(translated))
+            item.title = _escape_title(translated, msgid)
 
 
 def _walk(items: Iterable[StructureItem]) -> Iterator[StructureItem]:
@@ -59,9 +66,10 @@ def _walk(items: Iterable[StructureItem]) -> Iterator[StructureItem]:
             yield from _walk(getattr(item, "children", None) or ())
 
 
-def _escape_title(title: str) -> str:
+def _escape_title(title: str, msgid: str) -> str:
     """Return a title as HTML that the theme does not escape again. Without entities, it is a plain string as usual."""
-    return title if escape(title) == title else Markup.escape(title)
+    html = escape_title(title, msgid)  # mkdocs-macros runs the title of a page.
+    return html if html == unescape(html) else Markup(html)  # noqa: S704 - it is escaped
 
 
 def translate_overrides(env: jinja2.Environment, translations: Translations) -> None:

@@ -130,5 +130,7 @@ def _format_attributes(attributes: str, anchor: str) -> str:
     if _LOOSE_UNDERSCORE.search(anchor):
         anchor = anchor.replace("_", r"\_")
     others = attributes.strip("{:} ")
+    # pymdownx.magiclink would turn the start of `#401-errors` into a link to an issue.
+    name = f"id={anchor}" if anchor[:1].isdigit() else f"#{anchor}"
     # Without the space, mkdocs-macros would read `{#` as the start of a comment.
-    return f" {{ #{anchor} {others} }}" if others else f" {{ #{anchor} }}"
+    return f" {{ {name} {others} }}" if others else f" {{ {name} }}"

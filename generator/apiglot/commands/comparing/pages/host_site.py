@@ -1,7 +1,7 @@
 """Describe a host's site to the page diff: its URLs, and the pages that embed a part of the reference.
 
 A host is someone's MkDocs or Zensical site that shows the reference through the plugin or `::: apiglot` directives. Its
-"languages" come from mkdocs-static-i18n or its theme, and each shows one "locale" of the reference.
+"languages" come from mkdocs-static-i18n or from the theme of each configuration, and each shows one "locale".
 """
 
 import os
@@ -22,6 +22,7 @@ from apiglot.commands.comparing.sides.hosts import Host
 from apiglot.commands.comparing.sides.site_config import (
     find_options,
     list_redirected_pages,
+    read_site_config,
     read_site_url,
 )
 from apiglot.config import ENGLISH, ConfigFile
@@ -30,7 +31,7 @@ from apiglot.errors import ConfigError, QueryError
 from apiglot.files.plan import read_tree
 from apiglot.hosting.directive import DIRECTIVE, is_stub, parse_options
 from apiglot.hosting.excerpt import ExcerptBuilder
-from apiglot.hosting.settings import match_locales
+from apiglot.i18n.languages.locale_matching import match_locales
 from apiglot.text.literals import find_fenced_blocks, replace_literals
 from apiglot.writers.pages.forwarding import is_forwarding_page
 
@@ -121,12 +122,20 @@ class HostSite:
             # In mkdocs-static-i18n, the locale "null" is only a link in the language switcher.
             if entry.get("build", True) and language != "null":
                 prefixes[language] = "" if entry.get("default") else f"{language}/"
-        return prefixes or {self._read_theme_language(): ""}
+        return prefixes or self._read_configured_prefixes()
 
-    def _read_theme_language(self) -> str:
-        theme = self._host.values.get("theme")
-        options = theme if isinstance(theme, dict) else {}
-        return str(options.get("language") or options.get("locale") or ENGLISH)
+    def _read_configured_prefixes(self) -> dict[str, str]:
+        """Return the same for a site that has a configuration for each language."""
+        prefixes = {_read_theme_language(self._host.values): ""}
+        own_url = read_site_url(self._host.values)
+        for name in self._host.further_files:
+            # The build of that language reports a broken file. At a commit that lacks the file, it is empty.
+            with suppress(ConfigError):
+                if values := read_site_config(self._host.tree, self._host.file.parent / name):
+                    language, url = _read_theme_language(values), read_site_url(values)
+                    is_below = bool(own_url) and url.startswith(own_url) and url != own_url
+                    prefixes.setdefault(language, url.removeprefix(own_url) if is_below else f"{language}/")
+        return prefixes
 
     @cached_property
     def _published_pages(self) -> Mapping[str, bytes]:
@@ -184,6 +193,12 @@ class HostSite:
 
     def _describe(self, path: str) -> str:
         return Path(os.path.relpath(self._folder / path, self._host.file.parent)).as_posix()
+
+
+def _read_theme_language(values: Mapping[str, object]) -> str:
+    theme = values.get("theme")
+    options = theme if isinstance(theme, dict) else {}
+    return str(options.get("language") or options.get("locale") or ENGLISH)
 
 
 def _find_directives(content: bytes) -> list[tuple[str, str]]:

@@ -15,7 +15,7 @@ from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.absent_files import report_generated_sources
 from apiglot.commands.comparing.sides.base_sources import import_base
 from apiglot.commands.comparing.sides.git import GitRevision
-from apiglot.commands.comparing.sides.hosts import HOST_FILES, Host, iter_host_files, iter_nearby_host_files, read_host
+from apiglot.commands.comparing.sides.hosts import Host, iter_host_files, read_host
 from apiglot.commands.comparing.sides.loading import NULL_COMMIT, Inputs, Side, create_empty_side
 from apiglot.commands.comparing.sides.moves import list_lost_files
 from apiglot.commands.comparing.sides.rendering.command import (
@@ -28,6 +28,9 @@ from apiglot.commands.comparing.sides.source_sides import WORKING_TREE, Imported
 from apiglot.commands.comparing.sides.trees import CommitTree, Tree
 from apiglot.config import FILE_NAME, ConfigFile, parse_config
 from apiglot.errors import ConfigError, ModelError, SourceError
+from apiglot.files.plan import relative_path
+from apiglot.workspace.host_search import find_host_config, iter_site_files, list_further_configs
+from apiglot.workspace.site_settings import HOST_FILES
 from apiglot.workspace.state import ProjectState
 
 
@@ -129,26 +132,40 @@ def _attach_host(side: Side, host: Host) -> Side:
     if not isinstance(tree, CommitTree):
         return replace(side, inputs=replace(side.inputs, host=host.relocate(tree, host.file)))
     try:
-        return replace(side, inputs=replace(side.inputs, host=_find_host_in_commit(tree, host)))
+        committed = replace(_find_host_in_commit(tree, host), further_files=host.further_files)
     except ConfigError as error:
         side = replace(side, inputs=replace(side.inputs, host=_assume_host(tree, host)))
         return side.add_notices(report_base_fault(tree.working.describe(host.file), error.message))
+    return replace(side, inputs=replace(side.inputs, host=committed))
 
 
 def _find_host_of_project(project: ProjectState) -> Host | None:
     root = project.root.resolve()
     tree = Tree(root)
-    for file in (
-        *iter_host_files(tree, Path.cwd().resolve()),
-        *iter_host_files(tree, root),
-        *iter_nearby_host_files(tree),
-    ):
+    if project.config.translations.pages:
+        return _find_host_of_pages(tree, root)
+    for file in filter(tree.contains, (*iter_host_files(tree, Path.cwd().resolve()), *iter_site_files(root))):
         # A configuration that cannot be read may belong to any site.
         with suppress(ConfigError):
             host = read_host(tree, file)
             if host and host.project and (file.parent / host.project).resolve() in (root, root / FILE_NAME):
                 return host
     return None
+
+
+def _find_host_of_pages(tree: Tree, root: Path) -> Host | None:
+    """Return the site in which `sync` finds the pages, unless that is in another repository.
+
+    Raises:
+        ConfigError: As for `sync`.
+    """
+    config = find_host_config(root)
+    host = read_host(tree, config.file) if tree.contains(config.file) else None
+    if host is None:
+        return None
+    further = (other.file for other in list_further_configs(config, root) if other.names_project(root))
+    names = (relative_path(file, config.file.parent) for file in further if tree.contains(file))
+    return replace(host, further_files=tuple(names))
 
 
 def _find_host_in_commit(tree: CommitTree, host: Host) -> Host:

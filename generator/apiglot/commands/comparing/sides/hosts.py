@@ -13,11 +13,10 @@ from apiglot.commands.comparing.sides.site_config import find_options, read_site
 from apiglot.commands.comparing.sides.trees import Tree
 from apiglot.errors import ConfigError
 from apiglot.record import Record
+from apiglot.workspace.site_settings import HOST_FILES
 
 if TYPE_CHECKING:
     from apiglot.hosting.settings import GuestSettings
-
-HOST_FILES = ("zensical.toml", "mkdocs.yml", "mkdocs.yaml")
 
 
 class Host(Record, frozen=True, kw_only=True):
@@ -32,6 +31,8 @@ class Host(Record, frozen=True, kw_only=True):
     """The options of the plugin or the Markdown extension."""
     settings: Mapping[str, object]
     """The settings of apiglot.yml that apply to the sources."""
+    further_files: tuple[str, ...] = ()
+    """The site's other configurations that translate its pages, such as mkdocs.uk.yml."""
 
     @property
     def sources(self) -> tuple[str, ...]:
@@ -74,10 +75,3 @@ def iter_host_files(tree: Tree, folder: Path) -> Iterator[Path]:
     for parent in (folder, *folder.parents):
         if tree.contains(parent):
             yield from (parent / name for name in HOST_FILES if (parent / name).is_file())
-
-
-def iter_nearby_host_files(tree: Tree) -> Iterator[Path]:
-    """Yield the site configurations that are one or two folders below the top of the working tree."""
-    for depth in ("*", "*/*"):
-        for name in HOST_FILES:
-            yield from sorted(tree.top.glob(f"{depth}/{name}"))
