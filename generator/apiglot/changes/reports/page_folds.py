@@ -86,7 +86,7 @@ def fold_pages(diff: PageDiff) -> tuple[list[PageFold], list[RepeatedEdit]]:
         pages[page.src_uri, page.state].append(page)
     folds = []
     for (src_uri, state), versions in pages.items():
-        if state != "changed":
+        if state not in {"changed", "added"}:  # An added page has edits if it is a renamed guide.
             folds.append(PageFold(tuple(versions), edits=(), repeated=()))
             continue
         edits = edits_by_page[src_uri]
@@ -111,7 +111,7 @@ def _join_languages(passages: Iterable[PassageChange]) -> list[PassageEdit]:
     places: dict[object, PassagePosition] = {}
     for passage in passages:
         for place in passage.places:
-            position = (place.src_uri, place.anchor, passage.partial)
+            position = (place.src_uri, place.anchor, str(place.line), passage.partial)
             # An anchor can have several changed passages. The nth of one language is paired with the nth of the others.
             seen[passage.locale, *position] += 1
             key = (position, seen[passage.locale, *position])

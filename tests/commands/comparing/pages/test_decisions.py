@@ -42,7 +42,7 @@ def side(tmp_path_factory):
 
 
 def compare(base, revision):
-    diff, notices = compare_pages(base, revision, None)
+    diff, notices, _ = compare_pages(base, revision, None)
     assert not notices
     return diff
 

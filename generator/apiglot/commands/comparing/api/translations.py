@@ -4,6 +4,7 @@ Rewording one translated sentence makes one message fuzzy in each locale. A new 
 unless a built-in or shared translation covers it.
 """
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 
@@ -16,6 +17,7 @@ from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.languages.prose import count_words
 from apiglot.i18n.merging.merge import merge_catalogs
+from apiglot.i18n.merging.moved_pages import find_moves
 from apiglot.i18n.po.entries import Catalog, MessageKey
 from apiglot.workspace.languages import ProjectLanguages
 
@@ -94,14 +96,18 @@ def find_translation_impacts(
     inherited = inherited or {}
     up_to_date = merge_catalogs((), tuple(catalogs), tuple(base), layout)
     keys = {message.key for message in revision}
-    gone = [message.msgid for message in base if message.key not in keys]
+    # The blocks of a renamed guide get other keys.
+    moves = find_moves(base, revision)
+    old_keys = {moves.follow(message.key) for message in base}
+    gone = [message.msgid for message in base if moves.follow(message.key) not in keys]
     merged = merge_catalogs(up_to_date.pots, up_to_date.catalogs, tuple(revision), layout)
     for locale in merged.report.locales:
-        covered = {msgid for _, msgid in inherited.get(locale.locale, ())}
+        # "Next steps" is a message in each guide, and may be translated in only one of two new ones.
+        covered = Counter(msgid for _, msgid in set(inherited.get(locale.locale, ())) - old_keys)
         outdated = [change for change in locale.fuzzy if change.new not in covered]
         replaced = {change.old for change in (*outdated, *locale.carried)}
         fuzzy = _sum_costs((change.new for change in outdated), new)
-        untranslated = _sum_costs((msgid for msgid in locale.untranslated if msgid not in covered), new)
+        untranslated = _sum_costs((Counter(locale.untranslated) - covered).elements(), new)
         unused = _sum_costs((msgid for msgid in gone if msgid not in replaced), old)
         kept = _sum_costs((change.new for change in locale.carried), new)
         for domain in sorted({*fuzzy, *untranslated, *unused, *kept}):

@@ -8,6 +8,8 @@ reading.py          renders the pages of an edition in one locale
 passages.py         splits a rendered page into passages, and aligns two lists of them
 locales.py          the changed pages and passages of one locale, with their causes
 mixed_pages.py      the same for the generated parts of hand-written pages
+guides.py           the same for the blocks of the pages in `translations.pages`
+guide_texts.py      reads those blocks, and pairs the old with the new
 subjects.py         the type, field or operation at each anchor, and whether a finding is about it
 unexplained.py      the passages that the model changed and no finding explains, for the comment
 translations.py     the added, changed, outdated and lost translations

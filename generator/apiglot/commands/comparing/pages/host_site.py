@@ -68,6 +68,14 @@ class HostSite:
         """Return the place of a page of the reference."""
         return self._locate_file(self._language_by_locale[locale], self._host.guest.host_uri(src_uri))
 
+    def locate_written(self, locale: str, src_uri: str) -> PageLocation:
+        """Return the place of one of the host's own pages."""
+        return self._locate_file(self._language_by_locale[locale], src_uri)
+
+    def list_shown_pages(self, locale: str) -> Mapping[str, bytes]:
+        """Return the host's own pages in the language that shows a locale."""
+        return self._list_pages(self._language_by_locale[locale])
+
     def list_urls(self, edition: Edition) -> dict[str, set[str]]:
         """Return the URLs of all pages and redirects by language."""
         common = list_redirected_pages(self._host.values)

@@ -80,6 +80,12 @@ class ComparedSite(Protocol):
     def locate(self, locale: str, src_uri: str) -> PageLocation:
         """Return the place of a page of the reference."""
 
+    def locate_written(self, locale: str, src_uri: str) -> PageLocation:
+        """Return the place of a hand-written page."""
+
+    def list_shown_pages(self, locale: str) -> Mapping[str, bytes]:
+        """Return the hand-written pages that a locale publishes, also the borrowed ones, by `src_uri`."""
+
     def list_urls(self, edition: Edition) -> dict[str, set[str]]:
         """Return the URLs of all pages and redirects by language, each relative to its language."""
 
@@ -126,6 +132,8 @@ class OwnSite:
         """Return the place of a page."""
         return PageLocation(src_uri, f"{locale}/{folder_uri(src_uri)}")
 
+    locate_written = locate
+
     def list_urls(self, edition: Edition) -> dict[str, set[str]]:
         """Return the URLs of all pages and redirects by locale."""
         outline = edition.outline
@@ -137,7 +145,7 @@ class OwnSite:
 
     def list_mixed_pages(self, locale: str) -> Iterator[MixedPage]:
         """Yield the pages that list the kinds, which by default is the home page."""
-        for src_uri, content in self._list_shown_pages(locale).items():
+        for src_uri, content in self.list_shown_pages(locale).items():
             _, meta = split_page(content)
             if meta.get("groups"):
                 location, title = self.locate(locale, src_uri), read_title(content, src_uri)
@@ -180,7 +188,8 @@ class OwnSite:
         source = self._open_folder(lender)
         return _read_pages(source, list_locale_files(self._open_folder(locale), source).borrowed)
 
-    def _list_shown_pages(self, locale: str) -> Mapping[str, bytes]:
+    def list_shown_pages(self, locale: str) -> Mapping[str, bytes]:
+        """Return the pages of `list_pages`, and those that the locale borrows."""
         return {**self.list_pages(locale), **self._list_borrowed_pages(locale)}
 
     def _open_folder(self, locale: str) -> Folder:
@@ -201,7 +210,7 @@ class OwnSite:
     def _iter_handwritten_urls(self, locale: str) -> Iterator[str]:
         """Yield the URL of each hand-written page, and those that `redirect_from` or mkdocs-redirects keeps."""
         yield from map(folder_uri, list_redirected_pages(self.settings[locale]))
-        for path, content in self._list_shown_pages(locale).items():
+        for path, content in self.list_shown_pages(locale).items():
             yield folder_uri(path) if path.endswith(".md") else path.removesuffix("index.html")
             # The build reports an invalid entry.
             with suppress(PluginError):

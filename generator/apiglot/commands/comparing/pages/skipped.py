@@ -1,8 +1,9 @@
 """Name the changed files that can alter the site in ways that the page diff does not see."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from apiglot.changes.pages import SkippedInput
+from apiglot.commands.comparing.pages.guide_texts import Guide
 from apiglot.commands.comparing.pages.hand_edits import list_changed_files
 from apiglot.commands.comparing.pages.sites import ComparedSite, OwnSite
 from apiglot.commands.comparing.pages.snapshots import OTHER_TEMPLATES, Snapshot
@@ -11,12 +12,13 @@ from apiglot.config import ConfigFile
 from apiglot.output import format_list
 
 _NAMED_FILES = 5
+_Versions = tuple[Guide | None, Guide | None]
 
 
 def list_skipped(
-    base: Snapshot, revision: Snapshot, sites: tuple[ComparedSite, ComparedSite]
+    base: Snapshot, revision: Snapshot, sites: tuple[ComparedSite, ComparedSite], guides: Iterable[_Versions]
 ) -> Iterator[SkippedInput]:
-    """Yield what differs between two sides outside the content of reference pages."""
+    """Yield what differs between two sides outside the content of reference pages and the texts of `guides`."""
     yield from (*base.skipped, *revision.skipped)
     old_site, new_site = sites
 
@@ -27,9 +29,7 @@ def list_skipped(
         yield _skip("theme", theme_files, "changed, but the theme and the exports are not compared")
     if config_files := _list_differences(old_site.config_files, new_site.config_files):
         yield _skip("mkdocs-config", config_files, "changed, but MkDocs and its plugins are not run")
-    if pages := _list_differences(old_site.files, new_site.files):
-        explanation = "changed, but only the URLs and the generated parts of hand-written pages are compared"
-        yield _skip("handwritten", pages, explanation)
+    yield from _list_handwritten(old_site.files, new_site.files, guides)
     # The pages of a host site are its own business.
     if isinstance(old_site, OwnSite) and isinstance(new_site, OwnSite):
         yield from list_unchanged_translations(old_site, new_site, revision.config)
@@ -38,6 +38,36 @@ def list_skipped(
     settings = [name for name in new if old[name] != new[name]]
     if settings:
         yield _skip("site-settings", settings, "changed in the settings, with effects outside the content of pages")
+
+
+def _list_handwritten(
+    before: Mapping[str, bytes], after: Mapping[str, bytes], guides: Iterable[_Versions]
+) -> Iterator[SkippedInput]:
+    """Name the changed files, except the guides in which only texts changed."""
+    has_other_changes: dict[tuple[bytes | None, bytes | None], bool] = {}
+    """For the old and the new content of each guide's file."""
+    for old, new in guides:
+        if old and new and old.src_uri == new.src_uri:
+            has_other_changes[old.content, new.content] = old != new and old.rest != new.rest
+            continue
+        if old:
+            has_other_changes[old.content, None] = False
+        if new:
+            has_other_changes[None, new.content] = new.rest != (old.rest if old else [])
+
+    pages, partly_compared = [], []
+    for path in _list_differences(before, after):
+        contents = before.get(path), after.get(path)
+        if contents not in has_other_changes:
+            pages.append(path)
+        elif has_other_changes[contents]:
+            partly_compared.append(path)
+    if pages:
+        explanation = "changed, but only the URLs and the generated parts of hand-written pages are compared"
+        yield _skip("handwritten", pages, explanation)
+    if partly_compared:
+        explanation = "the text is compared, but not the changes of code samples, markup or front matter"
+        yield _skip("handwritten", partly_compared, explanation)
 
 
 def _skip(reason: str, names: list[str], explanation: str) -> SkippedInput:

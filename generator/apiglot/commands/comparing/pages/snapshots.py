@@ -12,6 +12,7 @@ from typing import Any
 
 from apiglot.changes.notices import DiffNotice, report_base_fault
 from apiglot.changes.pages import Cause, SkippedInput
+from apiglot.commands.comparing.pages.guide_texts import Guides, read_guides
 from apiglot.commands.comparing.sides.loading import Side, read_side_catalogs
 from apiglot.commands.comparing.sides.site_config import read_site_config
 from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
@@ -20,6 +21,9 @@ from apiglot.errors import ApiglotError, ConfigError
 from apiglot.files.ownership import is_generated_page
 from apiglot.files.plan import read_tree
 from apiglot.i18n.catalogs.shared import list_shared_files, read_shared_catalogs
+from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.site_texts import iter_recorded_site_texts
+from apiglot.i18n.extraction.texts import OWN_PAGES
 from apiglot.kubernetes.examples.samples import SampleManifest
 from apiglot.model.overlays.overlay import FOLDER as OVERLAYS
 from apiglot.site.records import CONFIG_FILE, config_path
@@ -70,7 +74,7 @@ class Snapshot:
         self.shared = tuple(self._fetch_or_skip_shared())
         self.examples = dict(self._fetch_or_skip_examples())
 
-    def read_input(self, cause: Cause) -> object:
+    def read_input(self, cause: Cause) -> object:  # noqa: PLR0911 - one for each cause
         """Return a value that is equal on both sides if the inputs of one kind are."""
         match cause:
             case "api":
@@ -79,6 +83,8 @@ class Snapshot:
                 return {path: text for path, text in self.model_texts.items() if path.startswith(OVERLAYS)}
             case "example":
                 return self.samples
+            case "guide":
+                return self.recorded_page_texts, self.guides.pages if self.guides else None
             case "translation":
                 return self._locale_files, self._shared_files
             case "template":
@@ -105,6 +111,18 @@ class Snapshot:
             self.site_settings = revision.site_settings
             notices.append(report_base_fault(self._site_error.where, self._site_error.message))
         return notices
+
+    @cached_property
+    def guides(self) -> Guides | None:
+        """The pages that `translations.pages` names, or None if they cannot be told. Open the side's site first."""
+        return read_guides(self.inputs)
+
+    @cached_property
+    def recorded_page_texts(self) -> tuple[Message, ...]:
+        """The messages that the last `sync` found in those pages. Only their translations can count as lost."""
+        if not self.config.translations.pages:
+            return ()
+        return tuple(iter_recorded_site_texts(self.catalogs.pots, self.catalogs.catalogs, OWN_PAGES))
 
     @cached_property
     def _locale_files(self) -> Mapping[str, bytes]:

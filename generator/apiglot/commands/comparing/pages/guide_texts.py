@@ -1,0 +1,137 @@
+"""The guides of one side, which are the hand-written pages that `translations.pages` names, and their edited blocks."""
+
+import os
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from difflib import SequenceMatcher
+from functools import cached_property
+from itertools import groupby
+from pathlib import Path
+from typing import NamedTuple
+
+from apiglot.commands.comparing.sides.loading import Inputs
+from apiglot.errors import ConfigError
+from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.page_lines import locate_page_texts
+from apiglot.i18n.extraction.page_texts import list_meta_texts, list_page_keys
+from apiglot.i18n.merging.block_pairs import pair_blocks
+from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey, read_page_uri
+from apiglot.listing.files import split_page
+from apiglot.model.storage.oversized import read_project_file
+from apiglot.text.page_blocks import find_page_blocks
+from apiglot.workspace.messages import list_targets
+from apiglot.workspace.page_texts import read_page_texts
+
+_ONLY_MARKS = re.compile(r"(?:[\s>#|*+:-]|\d+\.)*")
+"""Matches `1. ` or `| | |`, which is what remains of a list item or a row without its texts."""
+
+
+class GuideText(NamedTuple):
+    """A block of a guide, or a text of its front matter."""
+
+    key: MessageKey
+    line: int
+    is_heading: bool = False
+    """Whether it is a heading, or the `title` of the front matter."""
+
+    @property
+    def msgid(self) -> str:
+        """Its Markdown on one line."""
+        return self.key[1]
+
+
+class Edit(NamedTuple):
+    """Consecutive texts of a guide, and those that replace them. Unchanged texts are on both sides."""
+
+    before: Sequence[GuideText]
+    after: Sequence[GuideText]
+
+
+@dataclass(frozen=True)
+class Guide:
+    """A page in the source language."""
+
+    src_uri: str
+    content: bytes
+
+    @cached_property
+    def texts(self) -> list[GuideText]:
+        """Its texts in reading order, also the repeated ones."""
+        markdown, meta = split_page(self.content)
+        blocks, meta_texts = find_page_blocks(markdown), list_meta_texts(meta)
+        keys = list_page_keys(self.src_uri, meta, blocks)
+        lines = [position.line for position in locate_page_texts(self.content, markdown, meta_texts, blocks)]
+        are_headings = [name == "title" for name in meta_texts] + [block.kind == "heading" for block in blocks]
+        return list(map(GuideText, keys, lines, are_headings, strict=True))
+
+    @cached_property
+    def rest(self) -> list[str]:
+        """The lines that remain without the texts, such as code samples and the other front matter."""
+        markdown, meta = split_page(self.content)
+        pieces, position = [], 0
+        for block in find_page_blocks(markdown):
+            pieces += (markdown[position : block.start], block.attributes)
+            position = block.end
+        pieces.append(markdown[position:])
+        lines = [line for line in "".join(pieces).splitlines() if not _ONLY_MARKS.fullmatch(line)]
+        compared = {*list_meta_texts(meta), "redirect_from"}
+        return lines + [f"{name}: {value}" for name, value in meta.items() if name not in compared]
+
+
+class Guides(NamedTuple):
+    """The guides of a side as its files have them, whether or not `sync` has run since."""
+
+    pages: Mapping[str, Guide]
+    """By `src_uri`."""
+    messages: Sequence[Message]
+
+
+def read_guides(inputs: Inputs) -> Guides | None:
+    """Return the guides of a side whose pages are on disk, or None if it is unknown which ones are published."""
+    config = inputs.config
+    if not (inputs.is_project and config.translations.pages):
+        return Guides({}, ())
+    if not (config.site or inputs.host):
+        return None
+    locales = [locale for locale in list_targets(config) if locale != config.source_locale]
+    try:
+        messages = read_page_texts(inputs.root, config, locales)
+    except ConfigError:  # `check` and the build report it.
+        return None
+
+    owners = {read_page_uri(text.msgctxt): text.paths[0].owner for text in messages if text.msgctxt != PAGE_TEXT}
+    pages = {}
+    for src_uri, owner in owners.items():
+        file = Path(os.path.normpath(inputs.root.resolve() / owner))
+        # No report may quote the target of a link, which can be any file of the machine.
+        if inputs.tree.contains(file) and not inputs.tree.is_link(file):
+            pages[src_uri] = Guide(src_uri, read_project_file(file))
+    readable = [text for text in messages if text.msgctxt == PAGE_TEXT or read_page_uri(text.msgctxt) in pages]
+    return Guides(pages, readable)
+
+
+def align_texts(before: Sequence[GuideText], after: Sequence[GuideText]) -> Iterator[Edit]:
+    """Yield each unchanged or reworded text with its earlier version, and each run of added or removed texts."""
+    matcher = SequenceMatcher(None, [text.msgid for text in before], [text.msgid for text in after], autojunk=False)
+    for tag, old_start, old_end, new_start, new_end in matcher.get_opcodes():
+        old_texts, new_texts = before[old_start:old_end], after[new_start:new_end]
+        if tag == "equal":
+            yield from (Edit([old], [new]) for old, new in zip(old_texts, new_texts, strict=True))
+        else:
+            yield from _pair_changed_texts(old_texts, new_texts)
+
+
+def _pair_changed_texts(before: Sequence[GuideText], after: Sequence[GuideText]) -> Iterator[Edit]:
+    """Pair texts by their words, as `sync` does when it marks a translation as outdated."""
+    old_by_key = {text.key: text for text in before}
+    origins = {new: old for old, new in pair_blocks([text.key for text in before], [text.key for text in after])}
+    continued = {key for keys in origins.values() for key in keys}
+    if removed := [text for text in before if text.key not in continued]:
+        yield Edit(removed, [])
+    for is_reworded, texts in groupby(after, lambda text: text.key in origins):
+        if not is_reworded:
+            yield Edit([], list(texts))
+            continue
+        for text in texts:
+            yield Edit([old_by_key[key] for key in origins[text.key]], [text])
