@@ -4,6 +4,7 @@ settings.py           adds the extensions, styles and templates that the referen
 styles.py             lets the project's style sheets and font win over Apiglot's
 frame.py              keeps Apiglot's main.html below the project's own
 head.py               keeps the project's favicon, and the tags that its base.html adds
+language_links.py     leads the language links of the project's templates to the same page
 templates.py          adds a template, or wraps one of the theme's
 edit_links.py         adds the language's folder to the URL of an edit button
 borrowed_files.py     adds the files that a language takes from the source language
