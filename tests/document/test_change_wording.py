@@ -209,6 +209,45 @@ def test_inline_schemas(name):
     check_agreement(*reversed(models))
 
 
+def takes_both(first, second):
+    return {"requestBody": {"content": {"application/json": {"schema": first}, "text/xml": {"schema": second}}}}
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "anchor"),
+    [
+        (takes(of(b=TEXT)), takes(of(a=TEXT, b=TEXT)), "put-a-body-fields-a"),
+        (takes(of(a=TEXT, b=TEXT)), takes(of(b=TEXT)), "put-a-body"),
+        (takes(of(a=of(b=TEXT))), takes(of(a=of(b=TEXT, c=TEXT))), "put-a-body-fields-a"),
+        (returns(of(a=TEXT)), returns(of(a=NUMBER)), "put-a-response-200-body-fields-a"),
+        (returns(of(a=TEXT, b=TEXT)), returns(of(b=TEXT)), "put-a-response-200"),
+        (takes(either(needs("a"), needs("b"))), takes(either(needs("a"), needs("b", c=TEXT))), "put-a-body"),
+        (takes_both(of(a=TEXT), of(a=ALL)), takes_both(of(a=NUMBER), of(a=ALL)), "put-a-body-fields-a"),
+    ],
+    ids=["field", "removed", "nested", "response", "removed from response", "alternative", "two bodies"],
+)
+def test_an_entry_about_an_inline_type_leads_to_its_row_under_the_operation(old, new, anchor):
+    (row,) = list_rows(record_all(import_operations(a=old), import_operations(a=new)))
+
+    assert ("reference/operations/a.md", anchor) == (row.link.src_uri, row.link.anchor)
+
+
+def test_the_reworded_field_of_an_inline_type_keeps_its_paragraph_for_translation():
+    models = [import_operations(a=takes(of(a=of(b=TEXT | {"description": text})))) for text in ("Old.", "New.")]
+
+    (group,) = build_section(record_all(*models)).kinds
+    (change,) = group.changes
+
+    assert ("put-a-body-fields-a", ["New."]) == (change.link.anchor, [block.text for block in change.new_blocks])
+
+
+@pytest.mark.parametrize(("base", "shown"), [("v1.2", "1.2"), ("v1.1", "v1.1")])
+def test_the_base_of_a_release_is_spelled_like_its_heading(base, shown):
+    releases = (Release(name="2.0", base=base), Release(name="1.2", base="1.0"))
+
+    assert shown == build_section(Api(releases=releases)).base
+
+
 @pytest.mark.parametrize("keeps_old_path", [False, True])
 def test_an_old_entry_is_not_attached_to_the_endpoint_that_later_got_its_operation_id(keeps_old_path):
     old, new = (takes(of(a=TEXT, **more)) | {"operationId": "order"} for more in ({"coupon": TEXT}, {}))

@@ -95,6 +95,21 @@ def test_a_later_edit_of_the_paragraph_does_not_appear_under_the_release(top):
     assert "Змінені описи показано мовою оригіналу." in page
 
 
+def test_an_untranslated_entry_beside_a_translated_one_says_so(top):
+    def api(note, tip):
+        return format_api(note={"type": "string", "description": note}, tip={"type": "string", "description": tip})
+
+    record(top, api(OLD_NOTE, "A tip."), api(NEW_NOTE, "A large tip."), TRANSLATIONS)
+    ukrainian = read_page(top)
+    run_apiglot("generate", "--format", "markdown", "--output", "out/{locale}")
+
+    for page in (ukrainian, (top / "out/uk/changes.md").read_text(encoding="utf-8")):
+        (labelled,) = re.findall("Лише мовою оригіналу: (.*)", page)
+        assert "A <ins>large</ins> tip." in labelled
+    for folder in ("docs/en/reference", "out/en"):
+        assert "original language" not in (top / folder / "changes.md").read_text(encoding="utf-8")
+
+
 @pytest.mark.parametrize("is_published", [False, True])
 def test_a_draft_is_shown_only_if_drafts_are_published_and_then_with_its_label(top, is_published):
     record(top, with_note(OLD_NOTE), with_note(NEW_NOTE), TRANSLATIONS)
@@ -177,18 +192,6 @@ def test_an_export_has_the_translation_and_links_a_parameter_to_its_operation(to
     assert 'id="release-1.1-texts"' in page
 
 
-@pytest.mark.parametrize("template", ["parts/release.md.j2", "formats/shared.md.j2"])
-def test_a_copy_of_the_released_template_prints_no_empty_heading_for_a_reworded_type(top, template):
-    record(top, with_note(OLD_NOTE), with_note(NEW_NOTE))
-    write(top, {f"templates/{template}": read_file(f"0.23.0/templates/{template}")})
-    run_apiglot("generate", "--format", "markdown", "--output", "out/{locale}")
-
-    page = read_page(top, "en") if template.startswith("parts/") else (top / "out/en/changes.md").read_text()
-
-    assert re.search(r"### .*Order.*\n\n- (`1`|<code>1</code>) description change\n", page)
-    assert "<del>characters.</del> <ins>bytes.</ins>" in page
-
-
 @pytest.mark.parametrize("is_copied", [False, True], ids=["built-in", "copied"])
 def test_the_heading_of_an_inline_type_leaves_its_anchor_in_every_output(top, is_copied):
     def api(*names):
@@ -207,6 +210,9 @@ def test_the_heading_of_an_inline_type_leaves_its_anchor_in_every_output(top, is
     for page in pages:
         assert re.search(r'id="release-1.1-operations.list.response.200"></\w+>\n\n(<a .*\n\n)?### Operations', page)
         assert "note (Response 200, GET /carts)" in page
+    # An export's rows have no anchors, so it links to the operation: plain Markdown by the slug of its heading.
+    anchors = [re.search(r"shop(?:\.md)?#([\w-]+)", page)[1] for page in pages]
+    assert anchors == ["get-carts-response-200-body-fields-note", "list", "get-carts"]
 
 
 def test_entries_have_the_same_anchors_in_every_language_and_in_exports(top):
@@ -223,14 +229,31 @@ def test_entries_have_the_same_anchors_in_every_language_and_in_exports(top):
 
 @pytest.mark.parametrize("has_legend", [True, False])
 def test_the_page_links_to_the_legend_even_if_an_override_leaves_that_out(top, has_legend):
-    record(top, with_note(OLD_NOTE), with_note(NEW_NOTE))
+    record(
+        top, with_note("", enum=["a"]), format_api(note={"type": "string", "enum": ["a", "b"]}, id={"type": "integer"})
+    )
     if not has_legend:
         write(top, {"templates/parts/legend.md.j2": "{% macro legend(md, rows) %}{% endmacro %}"})
 
-    assert "[Badge legend](index.md#Badges)" in read_page(top, "en")
+    page = read_page(top, "en")
     index = (top / "docs/en/reference/index.md").read_text(encoding="utf-8")
-    assert 1 == index.count("{#Badges}") + index.count('id="Badges"')
+
+    assert "[Badge legend](index.md#Badges)" in page
+    assert "[*breaking*{ .warn .breaking }](index.md#Badges-breaking)" in page
+    assert "[*may break*{ .warn }](index.md#Badges-may-break)" in page
+    for anchor in ("Badges", "Badges-breaking", "Badges-may-break"):
+        assert 1 == index.count(f"{{#{anchor}}}") + index.count(f'id="{anchor}"')
+    assert "by kind" not in page + index
     assert has_legend == ("Check yours before you upgrade." in index)
+
+
+def test_a_project_keeps_its_translation_of_the_introduction_that_spoke_of_kinds(top):
+    record(top, with_note(OLD_NOTE), with_note(NEW_NOTE))
+    header = 'msgid ""\nmsgstr "Content-Type: text/plain; charset=UTF-8\\nX-Apiglot-Catalog-Format: 9\\n"\n\n'
+    entry = 'msgid "What each release added, changed and removed, by kind."\nmsgstr "Новини кожного випуску."\n'
+    write(top, {"locales/uk/LC_MESSAGES/ui.po": header + entry})
+
+    assert "Новини кожного випуску." in read_page(top)
 
 
 def test_an_entry_follows_its_operation_when_a_path_variable_is_renamed(top):

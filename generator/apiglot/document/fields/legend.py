@@ -19,10 +19,13 @@ from apiglot.document.nodes import (
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 
 LEGEND_ANCHOR = "Badges"
-_CHANGE_BADGES = (
-    ("breaking", phrases.CHANGE_BREAKS, phrases.CHANGE_BREAKS_MEANING),
-    ("may-break", phrases.CHANGE_MAY_BREAK, phrases.CHANGE_MAY_BREAK_MEANING),
-)
+BREAKING = Badge(id="breaking", label=phrases.CHANGE_BREAKS, warning=True)
+MAY_BREAK = Badge(id="may-break", label=phrases.CHANGE_MAY_BREAK, warning=True)
+
+
+def format_legend_anchor(badge: Badge) -> str:
+    """Return the anchor of a badge's line in the legend, as `parts/legend.md.j2` prints it."""
+    return f"{LEGEND_ANCHOR}-{badge.id}"
 
 
 def build_legend(
@@ -53,8 +56,8 @@ def build_legend(
         badge = Badge(id=name, label=label, warning=badge_type.is_warning)
         rows.append(LegendRow(badge=badge, meaning=meaning, is_used=name in used, is_tree_only=name in tree_only))
     if has_releases:
-        for level, label, meaning in _CHANGE_BADGES:
-            rows.append(LegendRow(badge=Badge(id=level, label=label, warning=True), meaning=meaning))
+        rows.append(LegendRow(badge=BREAKING, meaning=phrases.CHANGE_BREAKS_MEANING))
+        rows.append(LegendRow(badge=MAY_BREAK, meaning=phrases.CHANGE_MAY_BREAK_MEANING))
     return tuple(rows)
 
 

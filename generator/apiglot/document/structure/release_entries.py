@@ -97,7 +97,12 @@ class ReleaseEntries:
     def _find_place(self, change: ReleaseChange) -> PagePlace:
         if self._inline_types.is_of_other_operation(change) or self._is_in_renumbered_alternative(change):
             return NOWHERE  # Another type has the recorded name now.
-        return self._places.find(change)
+        place = self._places.find(change)
+        # The page of an inline type is headed by its made-up name, which the entry avoids.
+        if in_operation := self._inline_types.relabel(change, self._name_schema(change)):
+            link = self._places.link_in_operation(change, parse_label(in_operation))
+            return place._replace(link=link or place.link)
+        return place
 
     def _is_in_renumbered_alternative(self, change: ReleaseChange) -> bool:
         return self._types.is_renumbered(change) and is_in_alternative(change.type)
@@ -108,15 +113,18 @@ class ReleaseEntries:
             return _spell(operations)
         if not change.type:
             return self._format_part(parse_label(change.label + suffix, change.rule))
-        label = _UNION.sub(r".\1", change.label) + suffix
-        owner = None if self._is_in_renumbered_alternative(change) else self._definitions.get(change.type)
-        if owner and owner.label and label.startswith(owner.short_name):  # An alternative with a title.
-            label = owner.label + label.removeprefix(owner.short_name)
-        elif not change.kind:
-            label = format_name(label, change.field)
+        label = self._name_schema(change, suffix)
         if in_operation := self._inline_types.relabel(change, label):
             return self._format_part(parse_label(in_operation))
         return quote(label)
+
+    def _name_schema(self, change: ReleaseChange, suffix: str = "") -> str:
+        """Return the path of a changed type or field, with the title of an alternative in place of its number."""
+        label = _UNION.sub(r".\1", change.label) + suffix
+        owner = None if self._is_in_renumbered_alternative(change) else self._definitions.get(change.type)
+        if owner and owner.label and label.startswith(owner.short_name):  # An alternative with a title.
+            return owner.label + label.removeprefix(owner.short_name)
+        return label if change.kind else format_name(label, change.field)
 
     def _format_part(self, label: Label) -> TypeText:
         """Turn `GET /pets query limit` into `limit (query, GET /pets)`, and `body` into `Request body`."""

@@ -7,10 +7,11 @@ from apiglot.changes.change import LEVELS as SEVERITIES
 from apiglot.changes.labels import parse_label
 from apiglot.changes.rules import TEXT_RULES
 from apiglot.document import phrases
+from apiglot.document.fields.legend import BREAKING, MAY_BREAK
 from apiglot.kubernetes.schema import is_stable_built_in
 from apiglot.model.api import ReleaseChange
 
-LEVELS = {"error": phrases.CHANGE_BREAKS, "warning": phrases.CHANGE_MAY_BREAK}
+LEVELS = {"error": BREAKING, "warning": MAY_BREAK}
 INLINE_TYPE = "operations."
 """Starts the name of a type that an operation defines. The last part of that name says little: `response.200`."""
 MARKS = {"field-became-required": phrases.MARKED_REQUIRED, "field-became-optional": phrases.UNMARKED_REQUIRED}

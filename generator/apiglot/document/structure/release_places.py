@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain
 from typing import NamedTuple
 
-from apiglot.changes.labels import parse_label
+from apiglot.changes.labels import Label, parse_label
 from apiglot.changes.shared_changes import WHOLE_OPERATION
 from apiglot.document.nodes import (
     Badge,
@@ -94,6 +94,33 @@ class PagePlaces:
         if not found:
             return NOWHERE
         return self._find_part(*found, part) or _place_operation(*found)
+
+    def link_in_operation(self, change: ReleaseChange, label: Label) -> Link | None:
+        """Return the row under an operation for a change to its inline type, which `label` names.
+
+        An operation lists only the first level of fields, so `PUT /pets body.owner.name` leads to the row of `owner`.
+        A removed field leads to its body or response. None means that no page has the operation.
+        """
+        found = self._find_operation(label.request)
+        if not found:
+            return None
+        page, operation = found
+        rows = self._iter_body_fields(operation, change.page)
+        fields = [entry for entry in rows if _is_within(label.name, entry.name)]
+        if fields:
+            return _link(page, max(fields, key=lambda entry: len(entry.name)).anchor)
+        place = self._find_part(page, operation, label.part) or _place_operation(page, operation)
+        return place.link
+
+    def _iter_body_fields(self, operation: OperationSection, type_name: str) -> Iterator[Entry]:
+        """Yield the rows of the body that has a type. Another media type's body may have fields of the same names."""
+        target = self._sitemap.link(type_name)
+        for group in operation.groups:
+            links = {(part.src_uri, part.anchor) for entry in group.entries for part in entry.type.parts}
+            if group.role == "body" and (target.src_uri, target.anchor) in links:
+                for fields in group.fields:
+                    if not fields.option:
+                        yield from fields.entries
 
     def select_new_blocks(self, place: PagePlace, change: ReleaseChange) -> tuple[Block, ...]:
         """Return the texts that a change brought to a place, and that still equal its record.

@@ -527,6 +527,10 @@ class CommonMarkPage(PageMarkdown):
         link = self._lift_to_operation(row.link) if row.link else None
         return super().change(replace(row, link=link))
 
+    def _level(self, badge: Badge) -> str:
+        # The lines of an export's legend have no anchors to link to.
+        return self._badge(badge)
+
     def changed_place(self, change: TextChange) -> str:
         """Format the name of the place whose text changed."""
         return super().changed_place(replace(change, link=self._lift_to_operation(change.link)))

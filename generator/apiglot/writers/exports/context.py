@@ -46,11 +46,13 @@ class ExportContext:
 
     @cached_property
     def row_operations(self) -> dict[tuple[str, str], str]:
-        """The anchor of the operation that has a parameter, body, response or header, by `src_uri` and anchor."""
+        """The anchor of the operation that has a row, such as a parameter or a field, by `src_uri` and anchor."""
         operations = {}
         for page in self._outline.pages:
             for operation in getattr(page, "operations", ()):
                 entries = [entry for group in operation.groups for entry in group.entries]
+                for group in operation.groups:
+                    entries += [entry for fields in group.fields for entry in fields.entries]
                 for row in (*entries, *operation.responses):
                     operations[page.src_uri, row.anchor] = operation.anchor
         return operations

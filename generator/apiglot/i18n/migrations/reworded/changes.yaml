@@ -50,3 +50,7 @@
   new: "{label} now also has the media type {revision}"
 - old: "{label} changed from {base} to {revision}, and no rule says what that means"
   new: "{label} changed from {base} to {revision}; the effect is unknown"
+# Only an API without kinds has the shorter sentence.
+- old: 'What each release added, changed and removed, by kind.'
+  new: 'What each release added, changed and removed.'
+  last_format: 9
