@@ -1,5 +1,7 @@
 """The build cache in `.apiglot/cache/`, and the digests that its entries are keyed on.
 
+Both stages of a build use it, and `check` keeps its results for each text there.
+
 An entry is disposable. One that is missing, damaged or from another installation is ignored, and its work is redone.
 So is one that was copied into the folder, as by a checkout: whoever committed it could have put anything in it.
 """

@@ -4,6 +4,8 @@ A description can be on several pages and in every language. So a path starts at
 comes before it. All of these name `docs/uk/guides/paging.md` on a Ukrainian page:
 
     guides/paging.md    /guides/paging/    ../../guides/paging.md    /en/guides/paging    ../docs/en/guides/paging.md
+
+workspace/own_pages.py then finds the page, and writers/deferred_links.py leaves some URLs to the build.
 """
 
 import posixpath

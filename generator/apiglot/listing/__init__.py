@@ -1,6 +1,10 @@
 """Decide which files each language publishes. The build, its cache, the preview, `check` and `diff` all ask here.
 
 A language's site is its own folder. With `page_fallback`, that is laid over what the source language publishes.
+site/locale/adapters/borrowed_files.py gives the borrowed files to MkDocs.
+
+The build passes the settings that MkDocs has evaluated, whereas `check` and `diff` read them as plain data. Only
+`build`, `serve`, `explain`, `schemas`, `adopt` and `stubs` use MkDocs' loader, which evaluates `!ENV` and Python tags.
 
 files.py             `list_locale_files`, which takes the folders and their settings
 settings.py          a language's MkDocs settings, as the build has evaluated them or as plain data

@@ -2,6 +2,7 @@
 
 `docs/uk/fees.md` translates `docs/en/fees.md`. Its front matter can record the checksum of the original that was
 translated, as in `translated_from: v1a2b3c4d`. If the original now has another checksum, the translation is behind.
+site/locale/translated_pages.py shows that to readers.
 """
 
 import re

@@ -4,6 +4,8 @@ If Pet has `name` with `maxLength: 50`, and Cat extends Pet with `required: [nam
 that limit. If both declare a field, the tighter limits win.
 
 An import stores the copies. A hand-written subtype gets them when it is rendered; see views/handwritten.py.
+schema/refinements.py removes the values that the combined keys exclude, and changes/schemas/inherited.py compares the
+result.
 """
 
 from collections.abc import Callable, Mapping

@@ -3,6 +3,8 @@
 MkDocs mirrors the folders in alphabetical order, as in Reference > Apps > Deployment. `arrange_navigation` rewrites
 that tree in passes: it drops unlisted pages, lifts the groups out of Reference, sorts and titles the items, nests
 subpages, and hides a very long list of types. A section has no path, so `_first_path` identifies it by its first page.
+
+With awesome-nav or awesome-pages, nav_files/ decides the order instead.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
