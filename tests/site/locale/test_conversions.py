@@ -197,3 +197,12 @@ def test_a_large_reference_under_an_override_needs_a_worker_although_it_is_uncha
     with pytest.raises(WorkerNeededError):
         build_locale(project, "en", tmp_path / "next", published=tmp_path / "site", max_seconds=0.35)
     assert build_locale(project, "en", tmp_path / "next", published=tmp_path / "site", max_seconds=0.45).pages
+
+
+def test_a_smaller_reference_needs_a_worker_if_it_takes_the_slow_route(tmp_path):
+    new_project(tmp_path, {"reference/long.md": f"# Long\n\n<!-- {'word ' * 20_000} -->\n"}, ("en",))
+    assert build_locale(tmp_path, "en", tmp_path / "fast", max_seconds=0.5).pages
+    write_files(tmp_path, {"mkdocs.en.yml": "markdown_extensions: {codehilite: {}}\n"})
+
+    with pytest.raises(WorkerNeededError):
+        build_locale(tmp_path, "en", tmp_path / "slow", max_seconds=0.5)

@@ -63,20 +63,12 @@ class PreviousBuild:
         self.conversions = Conversions(project, locale)
         self.pages = PageReuse(rendered, self._published) if inputs.has_standard_theme else None
 
-    def list_unchanged_texts(self, reference: str) -> frozenset[str]:
-        """Return the paths of the pages and snippets that will probably take little time.
-
-        Args:
-            reference: The start of the paths of the reference's pages.
-        """
+    def list_unchanged_texts(self) -> frozenset[str]:
+        """Return the paths of the pages and snippets that are as in the last build."""
         if self._entry is None:
             return frozenset()
         same_digests = self._inputs.texts.items() & self._entry.texts.items()
-        paths = frozenset(path for path, _ in same_digests)
-        if self.pages:
-            return paths
-        # conversions.py leaves out the fast route, so only page_reuse.py can spare the reference.
-        return frozenset(path for path in paths if not path.startswith(reference))
+        return frozenset(path for path, _ in same_digests)
 
     def link_if_unchanged(self, site_dir: Path, load_indexes: Callable[[], bytes]) -> BuiltLocale | None:
         """If no input and no published file has changed, put the files into `site_dir` and return their record."""
