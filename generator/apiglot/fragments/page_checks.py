@@ -1,6 +1,5 @@
 """Keep the results of `PageChecks` in the build cache, so that the process of a locale need not load the checks."""
 
-from collections.abc import Collection
 from functools import partial
 from pathlib import Path
 
@@ -15,12 +14,9 @@ from apiglot.i18n.po.entries import PoEntry
 class CachedPageChecks(PageChecks):
     """Checks only the texts that are new since the last `save`."""
 
-    def __init__(
-        self, root: Path, config: ConfigFile, locale: str, glossary: Glossary, also: Collection[str] = ()
-    ) -> None:
-        super().__init__(config, locale, glossary, also)
-        name = "-".join(("page-checks", *also, locale))
-        self._results = CachedResults(root, name, list[Finding], self.shared_inputs)
+    def __init__(self, root: Path, config: ConfigFile, locale: str, glossary: Glossary) -> None:
+        super().__init__(config, locale, glossary)
+        self._results = CachedResults(root, f"page-checks-{locale}", list[Finding], self.shared_inputs)
 
     def check_texts(self, entry: PoEntry) -> list[Finding]:
         """Return the findings of an entry's texts, from the cache if it has them."""

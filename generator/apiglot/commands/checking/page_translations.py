@@ -5,13 +5,14 @@ from collections.abc import Iterable
 from functools import partial
 from typing import TYPE_CHECKING
 
+from apiglot.cache import CachedResults
+from apiglot.diagnostics.finding import Finding
 from apiglot.output import format_count
 from apiglot.workspace.page_entries import iter_published_blocks
 from apiglot.workspace.state import ProjectState
 
 if TYPE_CHECKING:
     from apiglot.commands.publishing.cache.site_data import GeneratedSite
-    from apiglot.diagnostics.finding import Finding
 
 
 def describe_refused_blocks(
@@ -47,20 +48,19 @@ def list_faulty_blocks(project: ProjectState, locale: str) -> list[str]:
         return []
     from apiglot.commands.checking.lost_links import LostLinks
     from apiglot.commands.checking.settings import apply_check_settings
-    from apiglot.fragments.page_checks import CachedPageChecks
 
-    glossary = project.languages.glossary(locale)
-    checks = CachedPageChecks(project.root, project.config, locale, glossary, also=["markup-raw"])
+    checks = project.languages.page_checks(locale)
+    raw_marks = CachedResults(project.root, f"raw-marks-{locale}", list[Finding], checks.shared_inputs)
     findings = []
     for entry in blocks:
         if refusal := checks.find_refusal(entry):
             findings.append(refusal)
         else:
-            warnings = checks.apply_settings(checks.check_texts(entry), entry)
-            findings += [finding for finding in warnings if finding.check == "markup-raw"]
+            texts = (entry.msgctxt, entry.msgid, entry.msgstr)
+            findings += checks.apply_settings(raw_marks.recall(texts, partial(checks.find_raw_marks, entry)), entry)
+    # The process of the locale asks for the refusals after each save.
     checks.save()
-    # The process of the locale asks for these results after each save.
-    _list_refused_blocks(project, locale)
+    raw_marks.save()
     if lost_links := list(LostLinks(project).check(locale)):
         findings += [each for each in apply_check_settings(project, lost_links) if each.check == "link-different"]
     return list(map(_describe, findings))

@@ -18,14 +18,19 @@ def list_rejected_translations(project: ProjectState, locale: str) -> list[str]:
     published = [(catalog.where, entry) for catalog in catalogs for entry in catalog.entries if entry.is_published]
     if not published:
         return []
-    from apiglot.i18n.checks.locale import check_selected_translations  # noqa: PLC0415 - slow to load
-    from apiglot.i18n.checks.page_refusals import (  # noqa: PLC0415
+    from apiglot.i18n.checks.page_refusals import (  # noqa: PLC0415 - slow to load
         HARMLESS_ERRORS,
         list_raised_text_checks,
         narrow_to_errors,
+        needs_every_check,
     )
 
     raised = list_raised_text_checks(project.config)
+    # The context is slow to collect, and a language may have translated only its guides.
+    if not needs_every_check(raised) and all(is_page_text(entry.key) for _, entry in published):
+        return []
+    from apiglot.i18n.checks.locale import check_selected_translations  # noqa: PLC0415
+
     context = narrow_to_errors(project.languages.check_context(locale), raised)
     places = set()
     for where, entry in published:

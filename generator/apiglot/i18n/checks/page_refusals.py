@@ -40,26 +40,29 @@ def list_raised_text_checks(config: ConfigFile) -> frozenset[str]:
     return frozenset(id_ for name in names for id_ in IDS_BY_NAME.get(name, ())) - _NOT_ABOUT_TEXTS
 
 
-def narrow_to_errors(context: CheckContext, raised: Collection[str]) -> CheckContext:
-    """Return a context that skips the slow checks, unless `raised` needs them."""
+def needs_every_check(raised: Collection[str]) -> bool:
+    """Return whether one of the raised checks cannot run without the slow ones."""
     if not raised:
-        return replace(context, errors_only=True)
+        return False
     from apiglot.i18n.checks.text_checks import SEPARATE_CHECKS  # noqa: PLC0415 - slow to load
 
-    if set(raised) <= SEPARATE_CHECKS.keys():
-        return replace(context, errors_only=True, raised=tuple(sorted(raised)))
-    return context
+    return not set(raised) <= SEPARATE_CHECKS.keys()
+
+
+def narrow_to_errors(context: CheckContext, raised: Collection[str]) -> CheckContext:
+    """Return a context that skips the slow checks, unless `raised` needs them."""
+    if needs_every_check(raised):
+        return context
+    return replace(context, errors_only=True, raised=tuple(sorted(raised)))
 
 
 class PageChecks:
     """Checks one locale's translations of hand-written pages, with the ignores and levels of the settings."""
 
-    def __init__(self, config: ConfigFile, locale: str, glossary: Glossary, also: Collection[str] = ()) -> None:
-        """`also` has warnings to look for, besides the reasons for a refusal."""
+    def __init__(self, config: ConfigFile, locale: str, glossary: Glossary) -> None:
         self._config = config
         self._locale = locale
         self._raised = list_raised_text_checks(config)
-        self._checks = self._raised.union(also)
         # No error needs the glossary by default, so a build need not read it.
         self._glossary = glossary if self._raised else Glossary()
         self._file = Layout(locales=(locale,), folder=config.paths.locales).po_path(locale, OWN_PAGES)
@@ -67,13 +70,22 @@ class PageChecks:
     @property
     def shared_inputs(self) -> object:
         """What `check_texts` depends on, besides the texts."""
-        return self._locale, self._config.source_locale, self._config.checks.house_style, self._checks, self._glossary
+        return self._locale, self._config.source_locale, self._config.checks.house_style, self._raised, self._glossary
 
     def check_texts(self, entry: PoEntry) -> list[Finding]:
         """Return the findings of an entry's texts, whatever its comments and the settings dismiss."""
         from apiglot.i18n.checks.locale import check_translation  # noqa: PLC0415 - slow to load
 
         return check_translation(PoEntry(msgid=entry.msgid, msgctxt=entry.msgctxt, msgstr=entry.msgstr), self._context)
+
+    def find_raw_marks(self, entry: PoEntry) -> list[Finding]:
+        """Return the findings of `markup-raw`, a warning that `check_texts` skips unless the settings raise it."""
+        from apiglot.i18n.checks.locale import locate_hits  # noqa: PLC0415 - slow to load
+        from apiglot.i18n.checks.pair import PagePair  # noqa: PLC0415
+        from apiglot.i18n.checks.raw_markup import check_raw_markup  # noqa: PLC0415
+
+        texts = PoEntry(msgid=entry.msgid, msgctxt=entry.msgctxt, msgstr=entry.msgstr)
+        return list(locate_hits(check_raw_markup(PagePair(texts), self._context), "", texts, self._context))
 
     @cached_property
     def _context(self) -> CheckContext:
@@ -85,7 +97,7 @@ class PageChecks:
             glossary=self._glossary,
             house_style=self._config.checks.house_style,
         )
-        return narrow_to_errors(context, self._checks)
+        return narrow_to_errors(context, self._raised)
 
     def find_refusal(self, entry: PoEntry) -> Finding | None:
         """Return the finding for which pages show the source text instead of a translation, or None."""

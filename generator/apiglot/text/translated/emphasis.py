@@ -53,6 +53,8 @@ _PAIRED_UNDERSCORES = (
     rf"(?![_/])(?:(?!{_SPACED_LETTER})|(?<={_UNSPACED_CHARACTER}_)|(?<={_UNSPACED_CHARACTER}__))"  # after the pair
 )
 _RUN = re.compile(r"\*+|_+")
+_BESIDE_MARK = re.compile(r"[^\x00-\x7f](?=[*_])|(?<=[*_])[^\x00-\x7f]")
+"""A character outside ASCII that touches a mark: both letters of `소**를`."""
 # The wide ranges of these are slow to compile, and few texts need them, so `re` compiles them on first use.
 _PAIRED_MARKS = f"{_PAIRED_STARS}|{_PAIRED_UNDERSCORES}"
 _TOUCHING_LITERAL = f"{_UNSPACED_CHARACTER}{make_literal('*')}[{UNSPACED}]"
@@ -123,7 +125,10 @@ def spell_touching_emphasis(translation: str, source: str, markup: re.Pattern[st
 
     The matches of `markup` stay as they are. A tag in a link's title would hide that title from page_signs.py.
     """
-    if translation.isascii() or ("*" not in translation and "_" not in translation):
+    if "*" not in translation and "_" not in translation:
+        return translation
+    # Most languages have no such letters, and so need none of the patterns that are slow to compile.
+    if not re.search(_UNSPACED_LETTER, "".join(_BESIDE_MARK.findall(translation))):
         return translation
     prose = mask_code_and_urls(markup.sub(lambda match: MASK * len(match[0]), translation))
     pairs = []

@@ -23,6 +23,8 @@ _SEARCH_NOTICE = '<p class="no-search'
 """The frame of every release has this element, so it identifies a copy."""
 _NO_OMISSIONS, _OMISSIONS = "set omitted = ()", "set omitted = find_printed_parts(page)"
 """A statement of the frame, and its replacement. With a global variable, a copied block would omit its parts too."""
+_scanned_sources: dict[str, tuple[set[str], set[str]]] = {}
+"""The result of `_scan_tree` by the text of a template. Every locale has the same dozens of the theme's templates."""
 
 
 def keep_frame(env: jinja2.Environment) -> None:
@@ -73,13 +75,19 @@ class _TemplateScanner:
         if name in _KINDS_PARTIALS:
             return {"kinds"}, set()
         try:
-            tree = self._env.parse(self._loader.get_source(self._env, name)[0])
+            source, _, _ = self._loader.get_source(self._env, name)
+            if source not in _scanned_sources:
+                _scanned_sources[source] = _scan_tree(self._env.parse(source))
         except jinja2.TemplateError:
             return set(), set()  # No page may need it. If one does, rendering reports the error.
-        parts = set()
-        if any(variable.name == "page_links" for variable in tree.find_all(nodes.Name)):
-            parts.add("links")
-        if any(_SEARCH_NOTICE in text.data for text in tree.find_all(nodes.TemplateData)):
-            parts.add("notice")
-        # A computed name is None.
-        return parts, set(filter(None, meta.find_referenced_templates(tree)))
+        return _scanned_sources[source]
+
+
+def _scan_tree(tree: nodes.Template) -> tuple[set[str], set[str]]:
+    parts = set()
+    if any(variable.name == "page_links" for variable in tree.find_all(nodes.Name)):
+        parts.add("links")
+    if any(_SEARCH_NOTICE in text.data for text in tree.find_all(nodes.TemplateData)):
+        parts.add("notice")
+    # A computed name is None.
+    return parts, set(filter(None, meta.find_referenced_templates(tree)))
