@@ -14,7 +14,7 @@ REPOSITORY = Path(__file__).parents[2]
 PREVIOUS = "d5da96a7f"
 """The commit of the release that the benchmark compares with."""
 PREVIOUS_VERSION = "0.25.0"
-PEER = "mkdocs-crd-viewer==0.2.2"
+PEERS = ("mkdocs-crd-viewer==0.2.2", "mkdocs-static-i18n==1.3.1")
 LOCALES = ("en", "uk", "ko")
 _SAMPLE_PROJECT = ("apiglot.yml", "docs", "locales", "mkdocs*.yml", "model", "templates")
 
@@ -63,8 +63,8 @@ class Workspace:
 
     @cached_property
     def user_install(self) -> Path:
-        """The `bin` folder of an environment with Apiglot's wheel, the peer, and their newest dependencies."""
-        return self._install("user", (str(REPOSITORY), PEER, "mkdocs-macros-plugin"))
+        """The `bin` folder of an environment with Apiglot's wheel, the peers, and their newest dependencies."""
+        return self._install("user", (str(REPOSITORY), *PEERS, "mkdocs-macros-plugin"))
 
     @cached_property
     def apiglot(self) -> tuple[str, ...]:

@@ -8,6 +8,7 @@ from pathlib import Path
 from tools.bench import scaled
 from tools.bench.catalog_pages import measure_catalog_pages
 from tools.bench.edits import find_edits
+from tools.bench.guide_site import measure_guide_site
 from tools.bench.large_rest import measure_github, measure_opening, measure_tag_opening
 from tools.bench.measure import BenchError, run
 from tools.bench.own_pages import measure_fallback, measure_guides_behind, measure_own_pages
@@ -373,6 +374,7 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "guides-behind": measure_guides_behind,
     "own-pages": measure_own_pages,
     "catalog-pages": measure_catalog_pages,
+    "guide-site": measure_guide_site,
     "crds": measure_crds,
     "types": measure_types,
     "operations": measure_operations,
