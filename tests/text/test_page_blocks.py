@@ -24,6 +24,10 @@ from apiglot.text.translated.page_rewriting import rewrite_page
         ("{#\nA note.\n\nAnother.\n#}\n\nShown.", ["Shown."]),
         ("Write `{% if a %}` first.", ["Write `{% if a %}` first."]),
         ("{% if a %}\nFree.\n{% endif %}", ["Free."]),
+        ("Get [it].\n\n[it]: https://a.org/{{ version | trim }}/notes 'The notes'", ["Get [it]."]),
+        ("[Note]: set {{ version }} first.", ["[Note]: set {{ version }} first."]),
+        ("| A b | C d | E f |\n|-|-|-|\n| Top | Up to {{ n | round }} days | Low |", ["A b", "C d", "E f", "Top"]),
+        ("| Use `{{ n | round }}` | Or {a: {b: 1}} |\n|-|-|", ["Use `{{ n | round }}`", "Or {a: {b: 1}}"]),
     ],
 )
 def test_each_block_is_one_message(markdown: str, msgids: list[str]):

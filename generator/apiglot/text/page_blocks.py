@@ -19,6 +19,7 @@ from markdown.util import HTML_PLACEHOLDER_RE
 from msgspec.structs import replace
 
 from apiglot.record import Record
+from apiglot.text.literals import CODE_SPAN
 from apiglot.text.page_msgids import create_msgid, has_prose, list_comments
 
 BlockKind = Literal["paragraph", "heading", "list item", "cell", "term", "title", "tab", "link", "image", "tooltip"]
@@ -37,6 +38,8 @@ _NOT_PROSE = re.compile(
     r"|^[ \t]*\{(?P<sign>[%*!])(?s:(?:(?!(?P=sign)\}).)*)(?P=sign)\}[ \t]*$"  # `{% if beta %}`, `{! a.md !}`
     # A comment of mkdocs-macros. Without a space, `{#fees}` is an id, and `` `{#` `` is a sample.
     r"|\{#(?:\s|(?![^{}\n]*\}|`))(?s:(?:(?!#\}).)*\n(?:(?!#\}).)*)#\}|^[ \t]*\{#(?:(?!#\}).)*#\}[ \t]*$"
+    # `[notes]: https://a.org/{{ version }}`, which has spaces, and so is a definition only once its macro has run.
+    r"""|^ {0,3}\[(?!\^)[^\]\n]+\]:[ \t]*(?:[^\s{]*\{\{[^\n}]*\}\}+)++\S*(?:[ \t]+["'(].*)?[ \t]*$"""
     r"|^[ \t]*:::[ \t].*(?:\n[ \t]+\S.*)*"  # A plugin's directive, with its options.
     r"|^[ \t]*(?:\$\$|\\\[)[ \t]*$(?s:.*?)^[ \t]*(?:\$\$|\\\])[ \t]*$"  # A formula.
     r"|^[ \t>]*\$\$.+\$\$[ \t]*$"  # `$$ a + b $$`
@@ -207,6 +210,7 @@ class _BlockFinder:
         self.headings: list[Heading] = []
         self.unlisted: list[int] = []
         self._cells: dict[Element, Cell] = {}
+        self._cut_cells: set[Element] = set()
 
     def find_blocks(self) -> Iterator[PageBlock]:
         text = _SLASHES.sub(_blank_match, self._page)
@@ -235,7 +239,12 @@ class _BlockFinder:
             return  # It does not stand alone on its line, so `_TITLE` finds it.
         if element.tag == "table":
             self._cells.update(_iter_cells(element))
+        elif element.tag == "tr":
+            self._cut_cells.update(_iter_cut_cells(element))
         blocks = self._read(element.text or "", element.tag)
+        if element in self._cut_cells:
+            self.unlisted += [block.start for block in blocks]
+            return
         if cell := self._cells.get(element):
             blocks = (replace(block, cell=cell) for block in blocks)
         yield from blocks
@@ -354,6 +363,17 @@ def _iter_cells(table: Element) -> Iterator[tuple[Element, Cell]]:
         for element, heading in zip(row, headings, strict=False):
             first_cell = "" if element is row[0] else row[0].text or ""
             yield element, Cell(heading, first_cell)
+
+
+def _iter_cut_cells(row: Element) -> Iterator[Element]:
+    """Yield the cells that have a part of a macro such as `{{ price | round }}`. The site reads them as one."""
+    is_open = False
+    for cell in row:
+        was_open = is_open
+        if braces := re.findall(r"\{\{|\}\}", re.sub(CODE_SPAN, "", cell.text or "")):
+            is_open = braces[-1] == "{{"
+        if was_open or is_open:
+            yield cell
 
 
 def _match_words(page: str, start: int, words: list[str], gap: re.Pattern[str]) -> int:

@@ -18,6 +18,7 @@ def format_last_block(page: str, translation: str) -> str:
         ("See [us](https://a.org/en/{{version}}/).", "Див. [нас](https://a.org/uk/{{version}}/)."),
         ("See [us](https://a.org/en/[[version]]/).", "Див. [нас](https://a.org/uk/[[version]]/)."),
         ('![A map](map.png "Map of {{ city | title }}")', "Мапа {{ city | title }}"),
+        ("It is {{{ version }}}, at [us](https://a.org/{{{ v }}}).", "{{{ version }}}, [ми](https://a.org/{{{ v }}})."),
         ("| Use |\n|---|\n| Call /users/{id} now |", "Викличте /users/{id}"),
     ],
 )

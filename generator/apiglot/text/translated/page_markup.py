@@ -16,7 +16,7 @@ from apiglot.text.literals import CODE_SPAN
 _MAY_HAVE_MARKUP = re.compile(r"[][{}<%]")
 _CONTROL = re.compile(r"[\x00-\x08\x0e-\x1b\x7f-\x84\x86-\x9f\u2063]")
 """Python-Markdown deletes U+0002 and U+0003, and plugin_markdown.py U+2063. That would join `<` and `script>`."""
-_DIRECTIVE = re.compile(r"\{\{.*?\}\}|\{[{%#!*]|[%#]\}|8<")
+_DIRECTIVE = re.compile(r"\{\{.*?\}\}+|\{[{%#!*]|[%#]\}|8<")
 """What mkdocs-macros and the extensions for includes read before Markdown does, and so also inside code."""
 _KEYWORD = r"(?:end)?(?:if|for|set|with|raw|filter|macro|call|block|autoescape)|elif|else|include|import|from"
 _STATEMENT = re.compile(rf"[\[<(]%[-+]?\s*(?:{_KEYWORD})\b.*?%[\]>)]")
@@ -28,7 +28,7 @@ TOKEN = re.compile(
     r"(?=[][\\`{!<])(?:"  # This spares trying each alternative at each letter.
     r"(?P<escape>\\[\\`*_{}\[\]()>#+.!|-])"
     rf"|{CODE_SPAN}"
-    r"|(?P<macro>\{\{.*?\}\})"
+    r"|(?P<macro>\{\{.*?\}\}+)"  # `{{ version }}`, or `{{{ version }}}` with other delimiters.
     r"|(?P<footnote>\[\^[^\]]*\])"  # `[^fees]`
     r"|(?P<opening>!?\[)"
     r"|(?P<target>\]\((?:<[^<>]*>|[^()]|\([^()]*\))*\)?)"  # `](fees.md "Fees")`

@@ -14,7 +14,7 @@ from apiglot.text.translated.page_markup import TOKEN, join_lines
 from apiglot.text.translated.page_signs import escape_signs
 
 _BLOCK_START = re.compile(
-    r"\A(?P<macros>(?:\{\{.*?\}\}\s*)*)"  # They can be empty.
+    r"\A(?P<macros>(?:\{\{.*?\}\}+\s*)*)"  # They can be empty.
     r"(?P<before>(?:\d+|[A-Za-z]|[ivxlcdm]+|[IVXLCDM]+)(?=[.)](?: |\Z))"  # `1. Januar`, or `z. B.` with fancylists
     r"|\*?\[[^\]]*\] ?(?=:)"  # `[Hinweis]: gratis`, which would define a link or an abbreviation.
     r"|\*?(?=\[[^\]]*\Z)"  # The start of such a definition, which the line after a hard break could end.
@@ -27,7 +27,7 @@ _BAR = re.compile(rf"\\.|{CODE_SPAN}|\{{\{{.*?\}}\}}|(?P<sign>\|)")
 """Captures a `|` that would end a cell."""
 _BRACKET = re.compile(rf"\\.|{CODE_SPAN}|\{{\{{.*?\}}\}}|(?P<sign>[\[\]])")
 """Captures a bracket that could end the text of a link."""
-_TOOLTIP_END = re.compile(r"""\{\{.*?\}\}|(?P<sign>["'()|])""")
+_TOOLTIP_END = re.compile(r"""\{\{.*?\}\}+|(?P<sign>["'()|])""")
 """Captures a sign that could end a tooltip, its link or its cell."""
 _FINAL_HASH = re.compile(r"(?<!\\)#\Z")
 """The end of `Client für C#`, which would be the closing mark of a heading."""

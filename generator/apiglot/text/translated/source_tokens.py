@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from apiglot.text.literals import CODE_SPAN
 
-_COMPARED = re.compile(rf"{CODE_SPAN}|(?<![${{\[])\{{\{{.*?\}}\}}|\]\([^()]*\)|<[A-Za-z/!?][^<>]*>(?!>)")
+_COMPARED = re.compile(rf"{CODE_SPAN}|(?<![${{\[])\{{\{{.*?\}}\}}+|\]\([^()]*\)|<[A-Za-z/!?][^<>]*>(?!>)")
 """Code, a macro, the target of a link, or a tag."""
 _OPENING = re.compile(r"\$?(?P<signs>[(<\[{][!#%(<=@\[{|~]+|([#%@])\2)|\$(?P<bracket>[({\[])")
 """What mkdocs-macros may have as a delimiter: `[[`, `<%`, `((`, `@@`, `${` or `${{`."""
