@@ -84,6 +84,13 @@ def test_only_an_update_reads_the_files_and_it_moves_no_entry_of_the_api(project
     assert common.read_bytes() == before
 
 
+def test_a_translated_title_runs_no_macro(project):
+    edit(project / "mkdocs.yml", "\nplugins:\n", "\nplugins:\n  macros: {}\n")
+    translate(project, "ja", {"Fees": "料金 {{ not false }}"})
+
+    assert build(project).findtext(".//title").startswith("料金 {{ not false }}")
+
+
 def test_titles_are_plain_text(project):
     titles = ("<code>curl</code>", "!ENV [NO_SUCH_NAME, Beta] ", "Q&amp;A", "R&amp;D", "'{id} 5%'", "2024", "Fees")
     set_nav(project, "".join(f"\n  - {title}: https://example.org/" for title in titles))
