@@ -1,7 +1,6 @@
 """The messages of a guide's short texts, names, addresses and conditions."""
 
 import pytest
-from apiglot.i18n.po.entries import IN_CONDITION
 from apiglot.i18n.po.files import format_po
 from apiglot.listing.translated_pages import match_pages
 
@@ -192,7 +191,7 @@ def test_a_translation_with_its_own_address_is_outdated_until_the_old_address_re
 )
 def test_a_text_inside_a_condition_is_marked_and_no_other_entry_quotes_it(markdown):
     messages = extract(f"{markdown}\n\nCall us.\n")
-    public = [message for message in messages if IN_CONDITION not in message.comment]
+    public = [message for message in messages if not message.is_conditional]
 
     assert any("Secret" in message.msgid for message in messages)
     assert public[-1].msgid == "Call us."

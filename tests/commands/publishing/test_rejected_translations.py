@@ -151,7 +151,7 @@ def test_strict_build_finds_every_error_of_a_text(tmp_path):
 
     output = run(project, "build", "--strict", code=1)
 
-    # A new error has to be added here, and its check to `check_for_errors`.
+    # A new error has to be added here, and its check to `_ERROR_CHECKS`.
     others = ("Model", "Catalogs", "Pages", "Links and site settings", "Suppressions")
     checks = [id_ for name, category in CATEGORIES.items() if name not in others for id_ in category]
     unreported = {id_ for id_ in checks if CHECKS[id_].severity == "error" and id_ not in output}

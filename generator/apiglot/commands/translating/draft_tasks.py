@@ -10,7 +10,7 @@ from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.extraction.urls import URL
 from apiglot.i18n.machine.batches import Task
 from apiglot.i18n.merging.provenance import is_unedited_machine_draft, needs_draft
-from apiglot.i18n.po.entries import IN_CONDITION, MAY_BE_NAME, MessageKey, PoEntry
+from apiglot.i18n.po.entries import MessageKey, PoEntry
 from apiglot.i18n.review.coverage import kind_messages
 from apiglot.model.suggestions import find_similar_name
 from apiglot.workspace.state import ProjectState
@@ -51,23 +51,20 @@ def select_tasks(
     keys_of_kinds = set(_keys_of_kinds(project, kinds)) if kinds else None
     to_redo = Selectors(project, merged, list(tasks)).select_all(redo, "--redo")
 
+    # A model could only guess an address, or whether a word is a value. Only a build knows what a condition hides.
+    only_for_people = {text.key for text in languages.page_texts if text.is_optional or text.is_conditional}
     for catalog in catalogs:
         if domains and catalog.domain not in domains:
             continue
         inherited = languages.inherited(catalog.locale)
         for entry in catalog.entries:
-            if _is_only_for_people(entry):
+            if entry.msgctxt == URL or entry.key in only_for_people:
                 continue
             if keys_of_kinds is not None and entry.key not in keys_of_kinds:
                 continue
             if _should_send(entry, redo=(catalog.locale, entry.key) in to_redo, is_inherited=entry.key in inherited):
                 tasks[catalog.locale].append(Task(catalog, entry))
     return tasks
-
-
-def _is_only_for_people(entry: PoEntry) -> bool:
-    """A model could only guess an address, or whether a word is a value. Only a build knows what a condition hides."""
-    return entry.msgctxt == URL or MAY_BE_NAME in entry.comment or IN_CONDITION in entry.comment
 
 
 def _should_send(entry: PoEntry, *, redo: bool, is_inherited: bool) -> bool:
@@ -90,7 +87,7 @@ def count_conditional_texts(project: ProjectState, locale: str) -> int:
     count = 0
     for text in project.languages.page_texts:
         is_needed = text.concerns(locale) and not text.is_optional
-        if is_needed and IN_CONDITION in text.comment and not translations.origin(text.key):
+        if is_needed and text.is_conditional and not translations.origin(text.key):
             count += 1
     return count
 

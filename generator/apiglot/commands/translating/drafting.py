@@ -27,7 +27,7 @@ from apiglot.i18n.machine.drafting import UnusableReplyError, mark_draft, reques
 from apiglot.i18n.machine.endpoint import Endpoint
 from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.machine.prompt import Prompter
-from apiglot.i18n.po.entries import IN_CONDITION, PoEntry, is_page_text
+from apiglot.i18n.po.entries import PoEntry, is_page_text
 from apiglot.text.sentences import split_sentences
 from apiglot.workspace.decoding import decode_utf8
 from apiglot.workspace.state import ProjectState, find_repository_top
@@ -126,7 +126,7 @@ def _collect_memory(project: ProjectState, locale: str, tasks: Sequence[Task]) -
     """Return the reviewed translations, the inherited descriptions, and the drafts that the run does not replace."""
     languages = project.languages
     replaced = {task.entry.key for task in tasks}
-    blocks = {message.key for message in languages.page_texts if IN_CONDITION not in message.comment}
+    blocks = {message.key for message in languages.page_texts if not message.is_conditional}
     entries: list[PoEntry] = []
     for catalog in languages.catalogs.of(locale):
         for entry in catalog.entries:
@@ -181,7 +181,7 @@ class _LocaleRun:
         self._prompter = Prompter(
             context,
             # A prompt quotes the neighbours of a text.
-            [message for message in languages.messages if IN_CONDITION not in message.comment],
+            [message for message in languages.messages if not message.is_conditional],
             self._memory,
             languages.collect_sentences(locale, catalogs),
             api=_describe_api(project),

@@ -4,7 +4,6 @@ An entry becomes one `Pair` of texts for each plural form. Each check yields `Hi
 the file and the line, which makes them `Finding`s. `recall` is the cache of hits; see reuse.py.
 """
 
-import re
 from collections import Counter
 from collections.abc import Container, Iterable, Iterator
 from functools import lru_cache
@@ -27,13 +26,13 @@ from apiglot.i18n.checks.pair import PagePair, Pair
 from apiglot.i18n.checks.placeholders import check_glossary_grammar
 from apiglot.i18n.checks.reuse import Hits, Recall, check_anew, list_pair_inputs
 from apiglot.i18n.checks.terms import check_unlisted_terms
+from apiglot.i18n.extraction.page_places import is_optional
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.extraction.urls import URL
 from apiglot.i18n.languages.grammar import MODIFIERS
 from apiglot.i18n.languages.source_language import reword_for_source
 from apiglot.i18n.migrations.page_keys import EarlierEntries
 from apiglot.i18n.po.entries import (
-    MAY_BE_NAME,
     MAYBE_OUTDATED,
     Catalog,
     Header,
@@ -46,7 +45,6 @@ from apiglot.i18n.po.entries import (
 from apiglot.i18n.po.headers import header_problems
 from apiglot.i18n.po.plurals import plural_rule
 from apiglot.model.suggestions import find_similar_name
-from apiglot.text.literals import CODE_SPAN
 from apiglot.text.urls import is_web_url
 
 _DEFAULT_LIMITS = LengthLimits()
@@ -143,7 +141,7 @@ def _check_status(entry: PoEntry) -> Iterator[Hit]:
     state = entry.state
     # A link needs no URL of its own in each language.
     keeps_url = entry.msgctxt == URL and state == "untranslated"
-    keeps_name = MAY_BE_NAME in entry.comment and state == "untranslated"
+    keeps_name = state == "untranslated" and is_optional(entry.key)
     if state in _ADVICE_BY_STATE and not entry.is_published and not keeps_url and not keeps_name:
         yield hit("message-untranslated", what=_ADVICE_BY_STATE[state])
     if entry.repeats_source:
@@ -248,22 +246,9 @@ def _check_page_block(pair: Pair, context: CheckContext, limits: LengthLimits) -
 
     if difference := find_markup_difference(pair.entry.msgstr, pair.entry.msgid):
         yield hit("markup-added", what=difference)
-    if context.errors_only and not context.raised and not _may_have_error(pair.entry):
-        return
     for problem in _run_checks(pair, pair, context, limits, check_anew):
         if not CHECKS[problem.check].needs_english or _has_english_source(pair, context):
             yield problem
-
-
-def _may_have_error(block: PoEntry) -> bool:
-    """Return whether a block of a page needs parsing for a build: an error is another number, code span or line end."""
-    if re.search(r"\d", block.msgid) or "\n" in block.msgstr or "<" in block.msgid:
-        return True
-    return bool(_collect_code(block.msgid) - _collect_code(block.msgstr))
-
-
-def _collect_code(text: str) -> set[str]:
-    return {span["code"] for span in re.finditer(CODE_SPAN, text)}
 
 
 def _check_unsegmented(entry: PoEntry, context: CheckContext, limits: LengthLimits, recall: Recall) -> Iterator[Hit]:

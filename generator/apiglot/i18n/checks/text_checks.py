@@ -5,6 +5,7 @@ Their hits are cached, and their patterns are slow to compile, so this module is
 
 import re
 from collections.abc import Callable, Iterator
+from typing import NamedTuple
 
 from apiglot.i18n.checks.code import check_code, check_identifiers, check_markup
 from apiglot.i18n.checks.context import CheckContext
@@ -16,12 +17,13 @@ from apiglot.i18n.checks.meaning.claims import check_claims
 from apiglot.i18n.checks.meaning.numbers import check_numbers
 from apiglot.i18n.checks.meaning.sentences import Alignment
 from apiglot.i18n.checks.meaning.words import check_meaning
-from apiglot.i18n.checks.pair import Pair
+from apiglot.i18n.checks.pair import PagePair, Pair
 from apiglot.i18n.checks.placeholders import check_placeholders
 from apiglot.i18n.checks.raw_markup import check_raw_markup
 from apiglot.i18n.checks.terms import TermIndex, check_forbidden_terms, check_terms
 from apiglot.i18n.checks.uk import check_spelling
 from apiglot.i18n.po.entries import PoEntry
+from apiglot.text.literals import CODE_SPAN
 
 _PairCheck = Callable[[Pair, CheckContext], Iterator[Hit]]
 _COMMON_CHECKS: tuple[_PairCheck, ...] = (
@@ -60,12 +62,36 @@ def check_text(pair: Pair, shortened: Pair, context: CheckContext, alignment: Al
     yield from check_claims(shortened, context, alignment)
 
 
+class _ErrorCheck(NamedTuple):
+    """A check that can give an error by default."""
+
+    run: _PairCheck
+    may_fail: Callable[[PoEntry], bool]
+    """Whether a block of a guide can have that error. Parsing every block would take twice as long."""
+    reads_whole_text: bool = False
+
+
+def _lacks_code(block: PoEntry) -> bool:
+    source = {span["code"] for span in re.finditer(CODE_SPAN, block.msgid)}
+    translated = {span["code"] for span in re.finditer(CODE_SPAN, block.msgstr)}
+    return "<" in block.msgid or not source <= translated  # `<code>` is code too.
+
+
+_ERROR_CHECKS = (
+    _ErrorCheck(check_placeholders, lambda _: False),
+    _ErrorCheck(check_numbers, lambda block: any(map(str.isdecimal, block.msgid))),
+    _ErrorCheck(check_code, _lacks_code),
+    _ErrorCheck(check_formatting, lambda block: "\n" in block.msgstr, reads_whole_text=True),
+)
+
+
 def check_for_errors(pair: Pair, shortened: Pair, context: CheckContext) -> Iterator[Hit]:
     """Run the part of `check_text` that can give an error by default, and the checks in `context.raised`."""
-    for check in (check_placeholders, check_numbers, check_code):
-        yield from check(shortened, context)
-    for whole_text_check in dict.fromkeys((check_formatting, *(SEPARATE_CHECKS[name] for name in context.raised))):
-        yield from whole_text_check(pair, context)
+    for check in _ERROR_CHECKS:
+        if not isinstance(pair, PagePair) or check.may_fail(pair.entry):
+            yield from check.run(pair if check.reads_whole_text else shortened, context)
+    for raised in dict.fromkeys(SEPARATE_CHECKS[name] for name in context.raised):
+        yield from raised(pair, context)
 
 
 def check_paragraphs(prose: str, original: str, context: CheckContext) -> Iterator[Hit]:

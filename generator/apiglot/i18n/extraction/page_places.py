@@ -15,7 +15,7 @@ from urllib.parse import unquote
 from msgspec.structs import replace
 
 from apiglot.i18n.extraction.texts import TextPath
-from apiglot.i18n.po.entries import PoEntry, is_page_text
+from apiglot.i18n.po.entries import MessageKey, PoEntry, is_page_text, split_page_context
 
 _SENTENCE = r"\S\s.*[.!?:]\W*\Z|(?:\S+\s){4}|[。！？]"  # noqa: RUF001 - Chinese and Japanese have no spaces
 """Finds `Call us.`, or five words without a full stop, as in a list. This rule is part of the stored format."""
@@ -24,6 +24,16 @@ _SENTENCE = r"\S\s.*[.!?:]\W*\Z|(?:\S+\s){4}|[。！？]"  # noqa: RUF001 - Chin
 def is_sentence(msgid: str) -> bool:
     """Return whether a text is long enough to have one meaning, wherever it stands."""
     return re.search(_SENTENCE, msgid) is not None
+
+
+def is_optional(key: MessageKey) -> bool:
+    """Return whether a guide's text needs no translation, being spelled like a name. A heading always needs one."""
+    context, msgid = key
+    if not (is_page_text(key) and split_page_context(context)[1].startswith(("cell", "list item", "link"))):
+        return False  # "OpenAPI-Regeln" is a German heading.
+    from apiglot.text.page_msgids import is_name  # noqa: PLC0415 - few projects need it
+
+    return is_name(msgid)
 
 
 def number_page_texts(entries: Iterable[PoEntry]) -> list[PoEntry]:

@@ -12,7 +12,7 @@ from urllib.parse import quote
 
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.page_lines import locate_page_texts
-from apiglot.i18n.extraction.page_places import is_sentence
+from apiglot.i18n.extraction.page_places import is_optional, is_sentence
 from apiglot.i18n.extraction.texts import OWN_PAGES, TextPath
 from apiglot.i18n.po.entries import (
     IN_CONDITION,
@@ -22,9 +22,8 @@ from apiglot.i18n.po.entries import (
     MessageKey,
     format_page_context,
     make_sentence_context,
-    split_page_context,
 )
-from apiglot.text.page_msgids import create_label, create_msgid, is_name
+from apiglot.text.page_msgids import create_label, create_msgid
 
 if TYPE_CHECKING:
     from apiglot.text.page_blocks import PageBlock
@@ -116,12 +115,6 @@ def _find_conditions(markdown: str) -> list[range]:
     return spans
 
 
-def is_optional(key: MessageKey) -> bool:
-    """Return whether a text needs no translation, being spelled like a name. "OpenAPI-Regeln" is a German heading."""
-    context, msgid = key
-    return split_page_context(context)[1].startswith(("cell", "list item", "link")) and is_name(msgid)
-
-
 def list_page_texts(src_uri: str, content: bytes, markdown: str, meta: Mapping[str, Any]) -> list[PageText]:
     """Return the texts of a file in the order of `list_page_keys`, also the repeated ones."""
     from apiglot.text.page_blocks import find_page_blocks  # noqa: PLC0415 - it loads Python-Markdown
@@ -158,6 +151,7 @@ def create_page_messages(pages: Iterable[SplitPage]) -> list[Message]:
         files = [page.file for page, _ in uses[key]]
         numbers.update(set(files))
         first_page, first_text = uses[key][0]
+        is_conditional = all(text.is_conditional for _, text in uses[key])
         message = Message(
             msgid=msgid,
             msgctxt=context,
@@ -168,6 +162,7 @@ def create_page_messages(pages: Iterable[SplitPage]) -> list[Message]:
             line=first_text.line,
             locales=tuple(locales),
             is_optional=is_optional(key),
+            is_conditional=is_conditional,
             is_counted=False,
         )
         messages.append(message)

@@ -11,9 +11,9 @@ from html import unescape
 from urllib.parse import quote
 
 from apiglot.i18n.extraction.messages import Message
-from apiglot.i18n.extraction.page_places import number_page_texts
+from apiglot.i18n.extraction.page_places import is_optional, number_page_texts
 from apiglot.i18n.extraction.texts import OWN_PAGES, UI, TextPath, parse_reference
-from apiglot.i18n.po.entries import MAY_BE_NAME, NAV_TITLE, OVERRIDE, Catalog, MessageKey, is_page_text, is_site_text
+from apiglot.i18n.po.entries import NAV_TITLE, OVERRIDE, Catalog, MessageKey, is_page_text, is_site_text
 
 _TAG = re.compile(r"<[A-Za-z/!][^<>]*>")
 """`<code>` and `</b>`, but not `a < b`."""
@@ -104,6 +104,7 @@ def iter_recorded_site_texts(
                 file=quote(paths[0].owner) if paths[0].block else entry.references[0],
                 flags=entry.flags,
                 locales=tuple(file.locale for file in files if key in file.by_key),
-                is_optional=MAY_BE_NAME in entry.comment,
+                is_optional=is_optional(key),
+                is_conditional=entry.is_conditional,
                 is_counted=False,
             )

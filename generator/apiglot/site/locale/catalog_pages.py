@@ -19,7 +19,8 @@ from apiglot.document import phrases
 from apiglot.files.stamps import stamp_file
 from apiglot.fragments.notices import Notices
 from apiglot.fragments.theme_strings import load_page_translations
-from apiglot.i18n.extraction.page_texts import NAV_SECTIONS, is_optional, list_meta_texts, list_page_keys
+from apiglot.i18n.extraction.page_places import is_optional
+from apiglot.i18n.extraction.page_texts import NAV_SECTIONS, list_meta_texts, list_page_keys
 from apiglot.i18n.extraction.texts import OWN_PAGES
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.languages.prose import count_words
