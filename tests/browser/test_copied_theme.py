@@ -1,5 +1,7 @@
 """Copies of the last release's theme files still work, alone or all together. tests/compat has the page templates."""
 
+import re
+
 import pytest
 from apiglot.bundled import bundled_path
 from apiglot.fragments.long_pages import BATCH_SCRIPT, shorten_script
@@ -82,7 +84,7 @@ def choose_a_sample(tab):
     page = tab.open("uk/reference/operations/bulbs/")
     choose(page, "Python")
     page.get_by_label("Сервер").select_option(index=1)
-    assert 'requests.get("https://sandbox.example/bulbs")' in read(page.locator(".cmd pre > code"))
+    assert re.search(r'requests.get\( ?"https://sandbox.example/bulbs"', read(page.locator(".cmd pre > code")))
 
 
 @pytest.mark.ci_cases(tab=["all", "main.html", NOT_IN_CACHED_PAGE])

@@ -1,6 +1,7 @@
 """A sample saves a file, and prints a stream as it arrives."""
 
 import os
+import re
 import signal
 import subprocess
 import threading
@@ -9,14 +10,17 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 from apiglot.fragments.tree import SAMPLE_LANGUAGES
 
-from tests.rest.pages import render
-from tests.rest.printed_samples import print_command, print_page
+from tests.rest.bodies import STRING
+from tests.rest.pages import json_body, render
+from tests.rest.printed_samples import print_command, print_page, require
 from tests.rest.programs import ENVIRONMENT, needs_programs, save_sample
 
 ARCHIVE = b"PK\x03\x04\xff\xfe\x00\x80"
 EVENT = "data: жито\r\n".encode()
 BINARY = {"schema": {"type": "string", "format": "binary"}}
 OBJECT = {"schema": {"type": "object"}}
+TEXTS = {"/text": ("text/csv", "utf-8"), "/old-text": ("text/csv; Charset=windows-1251", "cp1251")}
+"""By path, the Content-Type of a response and its encoding."""
 
 
 @pytest.mark.slow
@@ -28,6 +32,44 @@ def test_a_get_with_a_key_in_its_own_header_follows_no_redirect(server, start, t
     with start("/with-key") as program:
         assert program.wait(20) != 0
     assert (server.redirected, list(tmp_path.iterdir())) == (["GET"], [])
+
+
+@pytest.mark.samples
+@needs_programs
+def test_a_sample_follows_a_redirect_only_if_nothing_secret_can_go_with_it():
+    schemes = {
+        "bearer": {"type": "http", "scheme": "bearer"},
+        "basic": {"type": "http", "scheme": "basic"},
+        "query": {"type": "apiKey", "in": "query", "name": "key"},
+        "digest": {"type": "http", "scheme": "digest"},
+        "other scheme": {"type": "http", "scheme": "token"},
+        "bare key": {"type": "apiKey", "in": "header", "name": "Authorization"},
+        "cookie": {"type": "apiKey", "in": "cookie", "name": "session"},
+        "certificate": {"type": "mutualTLS"},
+    }
+    cases = {name: {"security": [{name: []}]} for name in schemes} | {
+        "anonymous": {},
+        "accept": respond({"application/json": OBJECT, "text/csv": {}}),
+        "literal key": {"parameters": [require("header", "X-API-Key", schema=STRING, example="YOUR_API_KEY")]},
+        "body": {"requestBody": json_body(OBJECT["schema"], example={"password": "sesame"})},
+    }
+    paths = {f"/{index}": {"get": operation} for index, operation in enumerate(cases.values())}
+
+    printed = dict(zip(cases, print_page("https://shop.example", paths, schemes), strict=True))
+
+    for language, stop in (("python", "allow_redirects=False"), ("javascript", r'redirect: "manual"|await request\(')):
+        following = {name for name, sample in printed.items() if not re.search(stop, sample[language])}
+        assert following == {"bearer", "basic", "query", "anonymous", "accept"}, language
+
+
+@pytest.mark.slow
+@pytest.mark.samples
+@needs_programs
+@pytest.mark.parametrize("language", ["python"])
+@pytest.mark.parametrize("path", TEXTS)
+def test_text_is_read_as_utf_8_unless_it_names_a_charset(start, path):
+    with start(path) as program:
+        assert program.stdout.read().decode() == "200 жито\n"
 
 
 def respond(content, code="200"):
@@ -89,6 +131,13 @@ class Files(BaseHTTPRequestHandler):
         if self.path in {"/stored", "/with-key"}:
             self.do_DELETE()
             return
+        if self.path in TEXTS:
+            media_type, encoding = TEXTS[self.path]
+            self.send_response(200)
+            self.send_header("Content-Type", media_type)
+            self.end_headers()
+            self.wfile.write("жито".encode(encoding))
+            return
         self.send_response(404 if self.path == "/missing" else 200)
         self.end_headers()
         self.wfile.write(EVENT if self.path == "/events" else ARCHIVE)
@@ -119,6 +168,7 @@ def samples(server):
         "/old": {"delete": respond({"application/json": OBJECT})},
         "/report": {"post": respond({"application/zip": BINARY})},
         "/stored": {"get": respond({"application/zip": BINARY}) | {"security": [{"Token": []}]}},
+        **{path: {"get": respond({"text/csv": {}})} for path in TEXTS},
         "/with-key": {"get": respond({"application/zip": BINARY}) | {"security": [{"Key": []}]}},
     }
     schemes = {"Token": {"type": "http", "scheme": "bearer"}, "Key": {"type": "apiKey", "in": "header", "name": "Key"}}

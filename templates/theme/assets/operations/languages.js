@@ -5,6 +5,7 @@
  * @typedef {object} Language
  * @property {string} name The label of its tab.
  * @property {Function} print Takes the `Request` of document/requests.py, and returns the text of the sample.
+ *   The request also has `followsRedirects`; unless that is true, the sample must stop at a redirect.
  *   literals.js has helpers for its values. A second argument has the parts of the command, which only curl needs.
  * @property {RegExp} tokens A global pattern for highlighting. The name of each group is a CSS class of Pygments:
  *   `k` for a keyword, `kc` for a constant, `s1` for a string, and `s2` for a string that can contain variables.
