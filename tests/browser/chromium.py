@@ -62,6 +62,17 @@ def chromium() -> Iterator[Browser]:
 
 
 @contextlib.contextmanager
+def caching_pages(browser: Browser) -> Iterator[Browser]:
+    """A second browser that keeps pages for the Back button, as readers' browsers do. Playwright turns that off."""
+    with browser.browser_type.launch(
+        executable_path=chromium_path(),
+        args=[*ARGUMENTS, "--enable-bfcache"],  # The headless shell needs this switch too.
+        ignore_default_args=["--disable-back-forward-cache"],
+    ) as caching:
+        yield caching
+
+
+@contextlib.contextmanager
 def serving(site: Path) -> Iterator[str]:
     """The address of a host that has the folder under SUB_PATH, and the site's 404 page for the rest of it."""
     server = ThreadingHTTPServer(("127.0.0.1", 0), partial(_SubPath, directory=str(site)))
