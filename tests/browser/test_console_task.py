@@ -2,14 +2,15 @@
 
 import json
 import queue
+import time
 from contextlib import suppress
 from urllib.parse import quote
 
 import pytest
 from apiglot.project import Project
-from playwright.sync_api import expect
+from playwright.sync_api import Error, expect
 
-from tests.browser.chromium import serving
+from tests.browser.chromium import caching_pages, serving
 from tests.browser.console import REFUSED, Form, StandIn, standing_in, visiting
 from tests.browser.rest_controls import PHONE
 from tests.compat.archives import NEWEST, read_folder
@@ -59,6 +60,7 @@ def describe_club(url):
     by_id = require("path", "id", schema=STRING)
     examples = {name: {"value": {"name": name, "password": "string"}} for name in ("Member", "Guest")}
     user = json_body(requiring(name=STRING, password=PASSWORD), examples=examples)
+    user["content"]["text/plain"] = {"schema": STRING, "example": "Olena"}
     login = {"schema": requiring(login=STRING, secret=PASSWORD), "example": {"login": "demo", "secret": "demo"}}
     versioned = {"200": {"description": "OK", "content": {"application/vnd.club.v2+json": {"schema": STRING}}}}
     text = {"name": "text", "in": "query", "allowReserved": True, "schema": STRING}
@@ -76,10 +78,15 @@ def describe_club(url):
         "/reports/latest": {"get": describe("Read the report", text)},
         "/plan": {"get": describe("Read the plan", require("header", "X-Key", schema=STRING), security=token)},
         "/fees": {"get": describe("List fees", security=token)},
+        "/shelves": {"get": describe("List shelves", require("header", "X-Key", schema=STRING), security=token)},
+        "/desks": {"get": describe("List desks", security=token)},
         "/rooms": {"get": describe("List rooms", tag="Rooms", security=token)},
     }
     for path in ("/plan", "/fees"):
         paths[path]["get"]["servers"] = tenant
+    defaults = {"branch": {"default": "main hall"}, "suffix": {"default": ""}, "base": {"default": "/v1/"}}
+    for path in ("/shelves", "/desks"):
+        paths[path]["get"]["servers"] = [{"url": f"{url}/{{branch}}/api{{suffix}}{{base}}", "variables": defaults}]
     document = describe_api(paths, servers=[{"url": f"{url}/v1"}, {"url": f"{url}/sandbox"}])
     scheme = {"type": "http", "scheme": "bearer", "description": "Copy it from your profile."}
     document["components"]["securitySchemes"] = {"User": scheme}
@@ -104,6 +111,12 @@ def club(tmp_path_factory, api):
         write(folder, {"mkdocs.en.yml": "theme: {features: [navigation.instant]}\n"})
         Project.load(folder).build(locales=["en"], site_dir=folder / "instant", site_url=instant)
         yield {False: plain, True: instant}
+
+
+@pytest.fixture(scope="module")
+def caching_browser(browser):
+    with caching_pages(browser) as started:
+        yield started
 
 
 @pytest.fixture
@@ -170,6 +183,10 @@ def test_a_whole_task_loses_nothing_and_reaches_only_the_chosen_server(tab, api,
     for example in (0, 1):
         adding.menu("Example").select_option(index=example)
         expect(response).to_be_visible()
+    for media_type in ("text/plain", JSON):
+        adding.menu("Media type").select_option(media_type)
+    adding.send_button.press(".")  # The theme's shortcut for the next page.
+    adding.send_button.press(",")
 
     choose_server_in_another_tab(tab, api)
     for link in (adding.box.locator("legend a"), adding.box.locator("xpath=../*[contains(@class, 'facts')]//a")):
@@ -223,28 +240,49 @@ def test_a_closed_form_with_values_keeps_its_server_and_leaves_the_other_choice_
     assert "sandbox" in tab.page.evaluate("JSON.stringify(localStorage)")
 
 
-def test_back_follows_the_server_that_the_reader_chose_on_a_later_page(tab, api, open_form):
-    form = open_form("Add a user")
-    form.field(JSON).fill(USER)
+def go_back_to_cached_form(page):
+    """Return the URL line and the body of the form. Playwright loses a cached page, so this uses CDP."""
+    cdp = page.context.new_cdp_session(page)
+    cdp.send("Runtime.evaluate", {"expression": "history.back()"})
+    script = "window.wasCached && [...document.querySelectorAll('.console :is(.line, textarea)')].map((e) => e.value)"
+    deadline = time.monotonic() + 20
+    while time.monotonic() < deadline:
+        with suppress(Error):  # The page is being replaced.
+            result = cdp.send("Runtime.evaluate", {"expression": script, "returnByValue": True})["result"]
+            if result.get("value"):
+                body, line = result["value"]
+                return line, body
+        time.sleep(0.05)
+    pytest.fail("the page did not return from the back/forward cache")
 
-    # Without its window, Chromium keeps no page for the Back button. A second tab stands for the later page.
-    announce(tab, "pagehide")
-    choose_server_in_another_tab(tab, api)
-    announce(tab, "pageshow")
 
-    form.field("Access Token").fill("t0ken")
-    sent = form.send()
-    assert (sent.path, sent.body.decode()) == ("/sandbox/users", USER)
+@pytest.mark.ci_cases(has_session_storage=[True])
+@pytest.mark.parametrize("has_session_storage", [True, False])
+@pytest.mark.parametrize("chooser", ["this tab", "another tab"])
+def test_back_follows_only_a_server_that_was_chosen_in_this_tab(
+    caching_browser, club, api, chooser, has_session_storage
+):
+    with caching_browser.new_context() as context:
+        if not has_session_storage:
+            context.add_init_script("Object.defineProperty(window, 'sessionStorage', {get() { throw new Error() }})")
+        page, other = context.new_page(), context.new_page()
+        page.goto(club[False] + USERS)
+        Form.open(page, "Add a user", api).field(JSON).fill(USER)
+        page.evaluate("addEventListener('pageshow', ({ persisted }) => (window.wasCached = persisted))")
+        go_to(page, "Rooms")
+        page.wait_for_load_state()
+        if chooser == "this tab":
+            page.get_by_label("Server").select_option(index=1)
 
+        other.goto(page.url)
+        other.get_by_label("Server").select_option("Another server…")
+        other.get_by_label("URL", exact=True).fill(f"{api.url}/third")
+        expect(page.locator(".cmd")).to_contain_text("/third/")
+        # A choice of another kind must not bring the other tab's server with it.
+        page.get_by_role("tab", name="Python").click()
 
-def test_back_does_not_follow_a_server_that_the_page_has_ignored(tab, api, open_form):
-    form = open_form("Ping")
-    choose_server_in_another_tab(tab, api)
-
-    announce(tab, "pagehide")
-    announce(tab, "pageshow")
-
-    assert form.send().path == "/v1/ping"
+        base = "sandbox" if chooser == "this tab" and has_session_storage else "v1"
+        assert go_back_to_cached_form(page) == (f"POST {api.url}/{base}/users", USER)
 
 
 def test_a_change_of_server_empties_a_password_and_keeps_the_body_and_the_response(open_form):
@@ -277,6 +315,29 @@ def test_filling_in_a_blank_variable_clears_nothing_and_gives_the_token_to_that_
     plan.field("TENANT").fill("")
     plan.field("TENANT").press_sequentially("other")
     assert plan.send() == f"{REFUSED}. Fill in: Access Token, X-Key"
+
+
+def test_a_variable_starts_with_its_default_and_an_edit_changes_the_server_of_its_form(open_form):
+    shelves, desks = open_form("List shelves"), open_form("List desks")
+    assert shelves.read_values() == {"branch": "main hall", "base": "/v1/"}
+    secrets = {"Access Token": "t0ken", "X-Key": "key"}
+    shelves.fill(typed=secrets | {"suffix": ""})
+    sent, sampled = shelves.send(), shelves.run_sample({"TOKEN": "t0ken", "X_KEY": "key"})
+    assert sent == sampled
+    assert sent.path == "/main hall/api/v1/shelves"
+
+    for label, text in (("suffix", "-beta"), ("branch", "east"), ("base", "/v2/new")):
+        shelves.field(label).fill(text)
+        assert shelves.send() == f"{REFUSED}. Fill in: Access Token, X-Key", label
+        shelves.fill(typed=secrets | {"Access Token": "other"})
+    assert shelves.send().path == "/east/api-beta/v2/new/shelves"
+    sent = desks.send()
+    assert (sent.path, sent.headers["authorization"]) == ("/main hall/api/v1/desks", "Bearer t0ken")
+
+    for label, text in (("base", "v2"), ("branch", "a.example/")):
+        shelves.field(label).fill(text)
+        shelves.fill(typed=secrets)
+    assert shelves.send() == f"{REFUSED}. This value is not valid: branch, base"
 
 
 @pytest.mark.parametrize("is_instant", [True])
@@ -366,9 +427,13 @@ def test_json_escapes_are_letters_unless_they_are_invisible(open_form):
     assert form.box.locator(".content").text_content() == '[\n  "мед 꿀 🐝",\n  "\\\\u0431 \\"\\n\\u202e"\n]'
 
 
-def test_a_long_response_says_that_it_has_ended(open_form):
+def test_a_long_response_opens_at_its_start_and_says_that_it_has_ended(open_form):
     form = open_form("Read the report")
-    request_report(form, "text/plain", "line of text\n" * 16_000, None)
+    request_report(form, "text/plain", "line of text\n" * 16_000)
+    expect(form.box.locator(".shortened")).to_contain_text("When the response ends")
+    assert form.box.locator(".content").evaluate("code => code.scrollTop") == 0
+
+    answer(None)
     expect(form.box.locator(".shortened")).to_have_text("Only the start is shown. To see more, download the response.")
 
 

@@ -1,6 +1,7 @@
 // The form on an operation that sends the request of its samples. form.js puts it on the page.
 //
 // When the reader changes the server, the credentials, headers and masked fields are cleared, and all else stays.
+// To edit a variable of the server is to change the server of that form.
 import { listFields } from "./fields.js";
 import { Refusal, checkRecord, createRequest, formatServer, formatUrl } from "./request.js";
 import { Outcome } from "./response.js";
@@ -10,6 +11,7 @@ const { element } = window.apiglotOperations;
 const MASK = "••••";
 /** Enter in a field sends only these. It would send a DELETE after the token, before the filter is typed. */
 const READING_METHODS = ["GET", "HEAD"];
+const BODY_PLACES = ["body", "field", "part"];
 /** In milliseconds. Two clicks or keys within this time are one press. */
 const DOUBLE_PRESS = 700;
 /** All forms, also those of the pages that instant navigation has left. */
@@ -37,12 +39,28 @@ function setText(field, text) {
   field.control.value = text ?? field.initial;
 }
 
+/** Returns the request to send and its fields, given the request of the samples. */
+function prepareRequest(sampled, inputs) {
+  // The samples have the defaults of the server's variables in their URL. A template has the variables instead.
+  const isChosen = ({ sampled: server }) => JSON.stringify(server) === JSON.stringify(sampled.server);
+  const { pieces = sampled.server, variables = [] } = inputs.servers?.find(isChosen) ?? {};
+  const request = { ...sampled, server: pieces };
+  const fields = listFields(request, inputs);
+  for (const { name, default: text = "", required = false, ...input } of variables) {
+    const field = fields.find(({ variable }) => variable === input.variable);
+    Object.assign(field, input, { label: name, initial: text, text, required });
+  }
+  return [request, fields];
+}
+
 export class Form {
   box = Object.assign(element("form", "console"), { id: createId(), noValidate: true, tabIndex: -1, hidden: true });
   #connection;
   #inputs;
   #labels;
-  /** The record that the samples are printed from, the names of its security schemes, and the start of its URL. */
+  /** The record that the samples are printed from, and the names of its security schemes, as JSON. */
+  #followed;
+  /** The request to send, the names of its security schemes, and the start of its URL. */
   #request;
   #schemes;
   #server;
@@ -51,6 +69,7 @@ export class Form {
   #fields = [];
   /** The fields of every choice so far, so that a change of the example or server keeps what the reader has typed. */
   #knownFields = new Map();
+  #editedBodies = [];
   #sections = element("div");
   #line = Object.assign(element("output", "line"), { ariaLabel: "URL", ariaLive: "off", dir: "ltr" });
   #send;
@@ -80,23 +99,28 @@ export class Form {
   }
 
   get hasValues() {
-    return [...this.#knownFields.values()].some(({ text, files }) => text || files?.length);
+    const isTyped = ({ place, text, initial }) => (place === "server" ? (text ?? "") !== initial : text);
+    return [...this.#knownFields.values()].some((field) => isTyped(field) || field.files?.length);
   }
 
   /** Shows the fields of the request that the page's samples have, now and after each change. */
   follow(connection) {
     this.#connection = connection;
-    this.#connection.onChange = () => this.#update();
+    connection.onChange = () => this.#update();
+    connection.editedBodies = this.#editedBodies;
     this.#update();
   }
 
   #update() {
-    const { request, schemes } = this.#connection;
-    if (JSON.stringify([request, schemes]) === JSON.stringify([this.#request, this.#schemes])) return;
+    const { request: sampled, schemes } = this.#connection;
+    const followed = JSON.stringify([sampled, schemes]);
+    if (followed === this.#followed) return;
     this.#finishFillingIn();
+    const [request, fields] = sampled ? prepareRequest(sampled, this.#inputs) : [null, []];
+    this.#followed = followed;
     this.#request = request;
     this.#schemes = schemes;
-    this.#fields = request ? this.#reuseFields(listFields(request, this.#inputs)) : [];
+    this.#fields = this.#reuseFields(fields);
     this.#sections.replaceChildren(...createSections(this.#fields, this.#labels, this.#copySchemeLinks()));
     this.#refresh();
     if (this.#pending) return;
@@ -132,15 +156,24 @@ export class Form {
     control.ariaInvalid = null;
     this.#press = {};
     if (field !== this.#fillingIn) this.#finishFillingIn();
-    if (field.place === "server" && !field.text?.trim()) this.#fillingIn = field;
+    // With an optional variable left empty, the URL already names a server.
+    if (field.place === "server" && field.required && !field.text?.trim()) this.#fillingIn = field;
+    if (BODY_PLACES.includes(field.place)) this.#recordEditedBody();
     if (field.is_file) field.files = [...control.files];
     else field.text = control.value;
     if (field.isCredential) {
       if (!credentials.has(this.#server)) credentials.set(this.#server, new Map());
       credentials.get(this.#server).set(this.#identify(field), field.text);
     }
-    this.#refresh();
+    // A variable changes only this form's server. Another form may still need the credentials of the former one.
+    const isShared = [...forms].some((form) => form !== this && form.#server === this.#server);
+    this.#refresh(isShared);
     if (field.isCredential || field.place === "server") forms.forEach((form) => form.#refresh());
+  }
+
+  #recordEditedBody() {
+    const body = JSON.stringify(this.#request.body);
+    if (this.#editedBodies[0] !== body) this.#editedBodies.unshift(body);
   }
 
   /** Gives what was typed while a variable was blank to the server that the variable now names, and to no other. */
@@ -167,6 +200,8 @@ export class Form {
   }
 
   #onKey(event) {
+    // On a button or a link, the theme's shortcuts would act: "." opens the next page. Escape closes a link's preview.
+    if (event.key !== "Escape") event.stopPropagation();
     // In Korean and Japanese, Enter also ends the composition of a word.
     const isEnter = event.key === "Enter" && !event.repeat && !event.isComposing;
     const isInField = event.target.matches("input:not([type=file])");
@@ -174,8 +209,8 @@ export class Form {
   }
 
   /** Empties the secrets that the reader has typed. The sample's value would pass for theirs, behind the dots. */
-  #clearSecrets() {
-    credentials.delete(this.#server);
+  #clearSecrets(isShared) {
+    if (!isShared) credentials.delete(this.#server);
     for (const field of this.#knownFields.values()) {
       if (field.isCredential) setText(field, undefined);
       else if (field.text && isSecret(field)) setText(field, "");
@@ -183,11 +218,11 @@ export class Form {
   }
 
   /** Shows the URL, and the credentials for its server. The secrets for a server are forgotten when it is left. */
-  #refresh() {
+  #refresh(isShared) {
     const request = this.#request;
     const server = request && formatServer(request, this.#fields);
     if (server !== this.#server && !this.#fillingIn) {
-      this.#clearSecrets();
+      this.#clearSecrets(isShared);
       this.#server = server;
     }
     for (const field of this.#fields.filter(({ isCredential }) => isCredential)) {
