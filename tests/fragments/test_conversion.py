@@ -65,6 +65,7 @@ BLOCKS = (
     "# An",
     "## An {#An}",
     "### Under *v1* {#An.under .warn}",
+    "- [*breaking*{ .warn .breaking }](#Badges-breaking) `a` was removed\n    {#release-1-a .change}",
     "#### Deep {#deep}",
     "Text, *so*, **so**, `so <b>`, a\\_b and <https://example.org/a_b>.\n{ .summary lang=en }",
     "[there](other.md#Other), [here](#an), [nowhere](#nowhere), [self](page.md#An)",
