@@ -48,6 +48,7 @@ def test_a_click_opens_a_nested_field_in_place(tab, prefix, text, url):
 
 
 @each_site
+@pytest.mark.ci_each_value
 def test_the_hosts_search_finds_a_field_in_the_language_of_the_page(tab, host, prefix, text):
     page = tab.open(prefix, "networkidle")
 

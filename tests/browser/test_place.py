@@ -49,6 +49,7 @@ def follow_result(page, query, end):
 @each_screen
 @pytest.mark.parametrize("has_originals", [False, True], ids=["translation", "originals"])
 @pytest.mark.ci_each_value
+@pytest.mark.ci_cases(screen=[PHONE], has_originals=[True])
 def test_a_reload_keeps_the_entry_and_what_is_open(opened, screen, has_originals):
     page = opened(viewport=screen).open(f"uk/{DRIVER}#path={AUDIENCE}")
     arrived(page, AUDIENCE)
@@ -211,6 +212,7 @@ def test_the_place_is_let_go_when_the_page_is_scrolled_without_a_wheel_or_key(op
 @each_screen
 @pytest.mark.parametrize("start", ["", "#Operations", "#path=apiVersion"])
 @pytest.mark.ci_each_value
+@pytest.mark.ci_cases(start=["", "#path=apiVersion"])
 def test_a_result_on_the_open_page_lands_and_back_and_forward_return(opened, screen, start):
     page = opened(viewport=screen).open(f"uk/{DRIVER}{start}", "networkidle")
     top = scroll_to(find(page, TERM), 50)
@@ -261,6 +263,7 @@ def test_back_from_another_page_returns_with_the_originals(opened):
 @each_screen
 @pytest.mark.parametrize("start", ["", "#path=apiVersion", "#filter=spec."])
 @pytest.mark.ci_each_value
+@pytest.mark.ci_cases(start=["", "#filter=spec."])
 def test_another_language_opens_at_the_row_that_is_read(opened, screen, start):
     page = opened(viewport=screen).open(f"uk/{DRIVER}{start}", "networkidle")
     # The results of the filter replace the rows.

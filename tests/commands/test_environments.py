@@ -39,6 +39,7 @@ def spoil(project: Path) -> None:
 @pytest.mark.parametrize(
     ("form", "encoding"), [("text", "cp949"), ("json", "cp1251"), ("json", "ascii"), ("github", "iso-8859-1")]
 )
+@pytest.mark.ci_cases(encoding=["cp949", "cp1251", "iso-8859-1"])
 def test_a_report_is_utf_8_whatever_the_encoding_of_the_pipe(repository: Path, encoding: str, form: str):
     spoil(repository)
     done = run(repository, "check", "--only", "catalogs", "--format", form, PYTHONIOENCODING=encoding)

@@ -183,18 +183,35 @@ WORKFLOWS = (
     Clone.clone_shallowly,
     Clone.format,
 )
+WITHOUT_STATE = (Clone.pull, Clone.delete_state)
+"""The two ways to meet outputs of which this machine has no record: a colleague wrote them, or the record is gone."""
 
 
 @pytest.mark.prettier
-@pytest.mark.parametrize("has_project", [True, False], ids=["project", "no project"])
-@pytest.mark.parametrize("storage", IGNORED)
-@pytest.mark.ci_each_value
-def test_ordinary_work_raises_no_alarm(tmp_path, caplog, storage, has_project):
+@pytest.mark.parametrize(
+    ("storage", "has_project", "workflows"),
+    [
+        pytest.param("committed", True, WORKFLOWS, id="committed-project"),
+        pytest.param("ignored", False, WITHOUT_STATE, id="ignored-no project-without state"),
+        pytest.param("ignored without the lists", True, WITHOUT_STATE, id="ignored without the lists-project"),
+        pytest.param("committed", False, WORKFLOWS, id="committed-no project", marks=pytest.mark.exhaustive),
+        pytest.param("ignored", True, WORKFLOWS, id="ignored-project", marks=pytest.mark.exhaustive),
+        pytest.param("ignored", False, WORKFLOWS, id="ignored-no project", marks=pytest.mark.exhaustive),
+        pytest.param(
+            "ignored without the lists",
+            False,
+            WITHOUT_STATE,
+            id="ignored without the lists-no project",
+            marks=pytest.mark.exhaustive,
+        ),
+    ],
+)
+def test_ordinary_work_raises_no_alarm(tmp_path, caplog, storage, has_project, workflows):
     clone = Clone(tmp_path / "work", has_project, count(1))
     clone.start(IGNORED[storage])
     paths = {path for path in read_work_tree(clone.folder) if not path.startswith("site/")}
 
-    for workflow in (Clone.pull, Clone.delete_state) if storage == "ignored without the lists" else WORKFLOWS:
+    for workflow in workflows:
         print(workflow.__name__)  # noqa: T201 - shown on failure
         workflow(clone)
         clone.edit_inputs()

@@ -120,6 +120,7 @@ def test_a_patch_of_xml_reaches_the_xml_samples(tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", TARGETS)
+@pytest.mark.ci_cases(name=TARGETS.keys() - {"REST field", "type of a kind", "REST parameter", "operation of a kind"})
 def test_each_key_of_a_patch_is_either_shown_or_reported(upgraded, name):
     target, unpatched = TARGETS[name], render(Project.load(upgraded))
     wrong = []
@@ -139,6 +140,7 @@ def test_each_key_of_a_patch_is_either_shown_or_reported(upgraded, name):
     ("page", "key"),
     [(LAMP, "Lamp.spec.watts"), ("definitions/order", "Order"), ("parameters", "shelf"), ("discovery", "placeOrder")],
 )
+@pytest.mark.ci_cases(key=["Lamp.spec.watts", "shelf", "placeOrder"])
 def test_each_badge_is_either_shown_or_reported(upgraded, page, key):
     unpatched = render(Project.load(upgraded))
     wrong = []

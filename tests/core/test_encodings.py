@@ -18,6 +18,7 @@ FILES = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be", "utf-32"])
+@pytest.mark.ci_cases(encoding=["utf-8-sig", "utf-16"])
 def test_a_project_is_read_in_any_unicode_encoding(tmp_path, encoding):
     write(tmp_path, {"crd.yaml": LAMP})
     run_apiglot("init", ".", "crd.yaml", "--locales", "en,uk", cwd=tmp_path)

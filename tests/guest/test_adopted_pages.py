@@ -18,6 +18,7 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize("name", ["material", "i18n", "i18n-folders", "flat", "zensical"])
+@pytest.mark.ci_cases(name=["material", "i18n", "flat", "zensical"])
 def test_links_to_the_old_page_pass_a_strict_build(name, once):
     site = built_site_with_old_page(once, name)
 

@@ -53,6 +53,7 @@ def test_the_hosts_own_files_are_unchanged(name, once, tmp_path):
 
 
 @each_host
+@pytest.mark.ci_cases(name=HOSTS.keys() - {"readthedocs", "redirects-i18n"})
 def test_the_reference_is_in_the_navigation_and_its_links_work(name, once):
     site = built_site(once, name)
     assert read_page(site, "").xpath(f"//a[starts-with(@href, '{LAMP}') or starts-with(@href, './{LAMP}')]")

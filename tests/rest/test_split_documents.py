@@ -146,6 +146,7 @@ def test_verdicts_equal_those_of_the_single_file_and_name_the_changed_lines(apig
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("seed", "arrange"), [(0, split_document), (1, split_document), (2, keep_whole)])
+@pytest.mark.ci_cases(seed=[0, 2])
 def test_no_output_has_a_withheld_word(tmp_path, seed, arrange):
     project = create_project(tmp_path, seed, arrange)
     hide = " ".join(describe_shop(seed)[1])

@@ -404,6 +404,7 @@ def test_a_revision_survives_when_both_versions_take_its_text(team, revised):
 
 
 @pytest.mark.parametrize("way", ["merge", "rebase"])
+@pytest.mark.ci_cases(way=["merge"])
 def test_a_correction_keeps_its_place_when_another_entry_moves(team, way):
     def describe(colour, first):
         team.add_kind("Buoy", "sea", colour=colour, depth=f"{first}\n\n{CHAIN}", light=LIGHT)

@@ -48,7 +48,7 @@ def find_faults(versions, merged, stored, offered):
 
 
 @pytest.mark.parametrize("seed", range(30))
-@pytest.mark.ci_cases(seed=[0, 1])
+@pytest.mark.ci_cases(seed=[0])
 def test_nothing_is_lost_misplaced_or_approved(tmp_path, seed):
     history = History(tmp_path, seed)
     if history.editor == "msgcat" and not shutil.which("msgcat"):

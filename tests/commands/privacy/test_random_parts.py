@@ -234,7 +234,7 @@ def check(sample, way, seed, folder):
 
 @pytest.mark.parametrize("seed", range(40))
 @pytest.mark.parametrize("way", WAYS)
-@pytest.mark.ci_cases(seed=range(2))
+@pytest.mark.ci_cases(seed=[0])
 def test_an_openapi_document_publishes_exactly_its_public_texts(open_sample, tmp_path, way, seed):
     check(open_sample(SPECS / "references.yaml"), way, seed, tmp_path)
 

@@ -55,6 +55,7 @@ def cnpg(data):
 @pytest.mark.parametrize("locale", LOCALES)
 @pytest.mark.usefixtures("data")
 @pytest.mark.ci_cases(release=[RELEASES[0], RELEASES[-1]])
+@pytest.mark.ci_each_value
 def test_no_page_has_english_left(load_release, release, locale):
     languages = load_release(release).languages
     document = build_document(load_release(release), locale)
