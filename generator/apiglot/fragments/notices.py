@@ -86,17 +86,19 @@ class Notices:
         """Return the notice for an excerpt that shows built-in translations."""
         return _format_notice([escape(self._translate(theme_strings.MODEL_WRITTEN))])
 
-    def describe_untranslated(self, source: str) -> str:
-        """Return the HTML of the sentence for a page that is shown in the language `source`."""
+    def describe_untranslated(self, source: str, url: str = "") -> str:
+        """Return the HTML of the notice of a page that is shown in the language `source`. `url` has its entries."""
         is_english = language_tag(source).partition("-")[0] == "en"
         msgid = theme_strings.PAGE_UNTRANSLATED if is_english else theme_strings.PAGE_IN_ORIGINAL
-        return escape(self._translate(msgid))
+        return f"{escape(self._translate(msgid))} {self._format_link(url, theme_strings.TRANSLATE_PAGE)}".rstrip()
 
     def describe_written_page(self, coverage: PageCoverage) -> str:
         """Return the HTML of the notice of a hand-written page that a catalog translates, or "" if it needs none."""
         sentences = list(self._describe_coverage(coverage, theme_strings.PAGE_MOSTLY_ENGLISH))
         if coverage.built_in:
             sentences.append(escape(self._translate(theme_strings.MODEL_WRITTEN)))
+        if sentences and coverage.url:
+            sentences.append(self._format_link(coverage.url, _choose_link_label(coverage)))
         return " ".join(sentences)
 
     def add_page_notice(self, html: str, notice: str, *, in_host: bool = False) -> str:

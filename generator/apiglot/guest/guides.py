@@ -10,6 +10,7 @@ from html import escape, unescape
 from typing import Any, NamedTuple
 
 from apiglot.commands.checking.page_translations import describe_refused_blocks, list_faulty_blocks
+from apiglot.commands.publishing.coverage import find_link_pattern
 from apiglot.fragments.notices import Notices
 from apiglot.fragments.theme_strings import load_ui_translations
 from apiglot.hosting.directive import embeds_page
@@ -46,6 +47,8 @@ class TranslatedGuide(NamedTuple):
     markdown: str
     state: PageTranslation | None
     """None if none of its texts is translated."""
+    url: str
+    """Where its entries can be edited, or ""."""
 
 
 class HostGuides:
@@ -62,7 +65,12 @@ class HostGuides:
         self.labels = load_ui_translations(locale, project.root)
         self._notices = Notices(locale, self.labels.ui)
         self._catalog = CatalogPages(
-            project.root, project.config, build.markdown_settings, self.labels, implied_titles=build.implied_titles
+            project.root,
+            project.config,
+            build.markdown_settings,
+            self.labels,
+            implied_titles=build.implied_titles,
+            link_pattern=find_link_pattern(project),
         )
 
     def list_refusals(self) -> list[str]:
@@ -92,13 +100,13 @@ class HostGuides:
         if self._build.is_preview and (advice := self._catalog.advise_sync(src_uri)):
             # A warning would stop the preview of a site with `strict: true`.
             _log.info("apiglot: %s: %s", sanitize_line(path), advice)
-        return TranslatedGuide(translated, state)
+        return TranslatedGuide(translated, state, self._catalog.get_url(src_uri))
 
     def add_notice(self, html: str, guide: TranslatedGuide) -> str:
         """Say below the title how much is translated, and give an untranslated page its language."""
         source = self._project.config.source_locale
         if guide.state is None:
-            notice = self._notices.describe_untranslated(source)
+            notice = self._notices.describe_untranslated(source, guide.url)
             return wrap_in_language(self._notices.add_page_notice(html, notice, in_host=True), source)
         if guide.state.notice:
             return self._notices.add_page_notice(html, guide.state.notice, in_host=True)

@@ -1,21 +1,32 @@
 """Measure the coverage of a project's reference, and beside it that of the pages in `translations.pages`."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from msgspec.structs import replace
 
+from apiglot.errors import ConfigError
 from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.site_texts import map_page_uris
 from apiglot.i18n.review.coverage import LocaleStats, PagesCoverage, measure_locales, measure_own_pages
 from apiglot.workspace.state import ProjectState
 
 
-def measure_project(project: ProjectState, locales: Iterable[str], shown: Iterable[Message]) -> tuple[LocaleStats, ...]:
+def measure_project(
+    project: ProjectState, locales: Iterable[str], shown: Iterable[Message], page_texts: Sequence[Message]
+) -> tuple[LocaleStats, ...]:
     """Return the coverage of some locales. `shown` has the messages that count for the reference."""
     reference = measure_locales(project.visible.api, shown, map(project.languages.translations, locales))
-    return tuple(replace(stats, own_pages=measure_pages(project, stats.locale)) for stats in reference)
+    return tuple(replace(stats, own_pages=measure_pages(project, stats.locale, page_texts)) for stats in reference)
 
 
-def measure_pages(project: ProjectState, locale: str) -> PagesCoverage | None:
+def measure_pages(project: ProjectState, locale: str, page_texts: Sequence[Message]) -> PagesCoverage | None:
     """Return the coverage of the pages that a locale translates in a PO file, or None if it has none."""
-    languages = project.languages
-    return measure_own_pages(languages.page_texts, languages.translations(locale), languages.page_uris)
+    return measure_own_pages(page_texts, project.languages.translations(locale), map_page_uris(page_texts))
+
+
+def read_published_texts(project: ProjectState) -> tuple[Message, ...]:
+    """Return the blocks that a build translates: those that the pages have now, whether or not `sync` has run."""
+    try:
+        return project.languages.read_page_texts()
+    except ConfigError:  # `check` and the build report the settings of MkDocs.
+        return project.languages.page_texts

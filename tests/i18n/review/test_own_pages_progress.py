@@ -148,7 +148,7 @@ def test_the_status_page_has_the_guides_and_min_coverage_ignores_them(project):
     html = (project / "site/en/coverage/index.html").read_text("utf-8")
     section = lxml.html.fromstring(html).xpath("//h2[@id='guides']/following::tr")
     rows = [[cell.text_content() for cell in row] for row in section]
-    assert ["Українська", "52%", "52%"] in rows
+    assert ["Українська", "57%", "57%"] in rows
     assert ["guides/fees.md", "60%", "60%"] in rows
     assert ["guides/a b#c.md", "0%", "0%"] in rows
     assert "secret" not in html

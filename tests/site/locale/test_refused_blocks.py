@@ -4,7 +4,7 @@ from contextlib import closing
 
 import pytest
 from apiglot import Project
-from apiglot.workspace.coverage import measure_pages
+from apiglot.commands.publishing.coverage import measure_coverage
 
 from tests.i18n.catalog_guides import create_guides, list_shown, read_built_page, translate
 from tests.i18n.projects import configure, po_file, run
@@ -59,7 +59,7 @@ def test_an_entry_that_the_pot_file_lacks_is_checked_too(project):
 
 
 def test_a_refused_translation_does_not_count(project):
-    assert 2 == measure_pages(Project.load(project), "uk").total.translated
+    assert 2 == measure_coverage(Project.load(project))[0].own_pages.total.translated
 
 
 @pytest.mark.parametrize(

@@ -19,8 +19,10 @@ from apiglot.files.locking import lock_project, write_project
 from apiglot.files.ownership.last_written import ReplacedEdit
 from apiglot.files.plan import Plan, plan_files, read_tree, retry_if_changed
 from apiglot.files.writing import apply_plan
+from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.records import Indexes
+from apiglot.workspace.coverage import read_published_texts
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.samples import read_samples
@@ -98,6 +100,7 @@ class Regeneration:
         self._own_pages: list[OwnPages] = []
         """The linked pages of each locale for which `_pages` was created."""
         self._statistics_are_stale = False
+        self._counted_page_texts: tuple[Message, ...] = ()
 
     def __call__(self) -> tuple[Path, ...]:
         """Update all pages, and return the files that were written or removed."""
@@ -142,12 +145,15 @@ class Regeneration:
 
     def settle(self) -> bool:
         """Update the translation statistics, and return whether they changed."""
-        if not self._statistics_are_stale:
+        # A hand-written page can change without a run of `__call__`.
+        page_texts = read_published_texts(self._project)
+        if not self._statistics_are_stale and page_texts == self._counted_page_texts:
             return False
         with write_project(self._project.root, _LOCK_TIMEOUT):
             plan = plan_progress(self._project)
             apply_plan(plan, self._project.root)
         self._statistics_are_stale = False
+        self._counted_page_texts = page_texts
         return bool(plan)
 
     @property

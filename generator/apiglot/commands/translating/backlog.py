@@ -82,7 +82,7 @@ def _collect_backlog(
         else:
             counts["uncounted_drafts" if job == "drafts" else "uncounted"] += 1
     outdated_first = sorted(counted_files.most_common(), key=lambda item: item[0] not in files_by_job["outdated"])
-    own_pages = measure_pages(project, locale)
+    own_pages = measure_pages(project, locale, project.languages.page_texts)
     return Backlog(
         locale=locale,
         percent=measure_messages(shown, translations).percent,

@@ -17,6 +17,8 @@ from msgspec.structs import replace
 from apiglot.i18n.extraction.texts import TextPath
 from apiglot.i18n.po.entries import MessageKey, PoEntry, is_page_text, split_page_context
 
+NAV_SECTION_PLACE = "section of the navigation"
+"""Ends the msgctxt of a title in `nav_sections`."""
 _SENTENCE = r"\S\s.*[.!?:]\W*\Z|(?:\S+\s){4}|[。！？]"  # noqa: RUF001 - Chinese and Japanese have no spaces
 """Finds `Call us.`, or five words without a full stop, as in a list. This rule is part of the stored format."""
 

@@ -12,7 +12,7 @@ from urllib.parse import quote
 
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.page_lines import locate_page_texts
-from apiglot.i18n.extraction.page_places import is_optional, is_sentence
+from apiglot.i18n.extraction.page_places import NAV_SECTION_PLACE, is_optional, is_sentence
 from apiglot.i18n.extraction.texts import OWN_PAGES, TextPath
 from apiglot.i18n.po.entries import (
     IN_CONDITION,
@@ -93,7 +93,7 @@ def _create_key(src_uri: str, place: str, msgid: str) -> MessageKey:
 
 
 def _describe_meta_text(name: str) -> str:
-    return "section of the navigation" if name.startswith(NAV_SECTIONS) else f"the page's {name}"
+    return NAV_SECTION_PLACE if name.startswith(NAV_SECTIONS) else f"the page's {name}"
 
 
 def _describe_block(block: PageBlock) -> str:

@@ -13,7 +13,16 @@ from urllib.parse import quote
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.page_places import is_optional, number_page_texts
 from apiglot.i18n.extraction.texts import OWN_PAGES, UI, TextPath, parse_reference
-from apiglot.i18n.po.entries import NAV_TITLE, OVERRIDE, Catalog, MessageKey, is_page_text, is_site_text
+from apiglot.i18n.po.entries import (
+    NAV_TITLE,
+    OVERRIDE,
+    PAGE_TEXT,
+    Catalog,
+    MessageKey,
+    is_page_text,
+    is_site_text,
+    read_page_uri,
+)
 
 _TAG = re.compile(r"<[A-Za-z/!][^<>]*>")
 """`<code>` and `</b>`, but not `a < b`."""
@@ -79,6 +88,12 @@ def create_override_key(text: str, context: str = "") -> MessageKey:
     ('theme override: month', 'We close in May.')
     """
     return f"{OVERRIDE}: {context}" if context else OVERRIDE, " ".join(text.split())
+
+
+def map_page_uris(messages: Iterable[Message]) -> dict[str, str]:
+    """Return the `src_uri` of each file that has messages of its own, such as `fees.md` for `../docs/fees.en.md`."""
+    own = (message for message in messages if message.msgctxt != PAGE_TEXT)
+    return {message.paths[0].owner: read_page_uri(message.msgctxt) for message in own}
 
 
 def iter_recorded_site_texts(

@@ -211,6 +211,7 @@ def measure_own_pages(
 ) -> PagesCoverage | None:
     """Return the coverage of the blocks of hand-written pages. `src_uris` has the name of each, by its file."""
     blocks = [message for message in messages if message.concerns(translations.locale) and not message.is_optional]
+    blocks = [message for message in blocks if not translations.inherits_own_text(message.key)]
     if not blocks:
         return None
     by_file: dict[str, list[Message]] = {}

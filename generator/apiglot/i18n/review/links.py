@@ -4,9 +4,13 @@ For "A lamp", `/search/api/{locale}/?q={text}` becomes `/search/api/uk/?q=%22A%2
 """
 
 import re
+from collections.abc import Iterable
 from urllib.parse import quote
 
-from apiglot.i18n.translations import PoPosition
+from apiglot.i18n.extraction.page_places import is_optional
+from apiglot.i18n.extraction.texts import OWN_PAGES
+from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey
+from apiglot.i18n.translations import PoPosition, Translations
 
 _PLACEHOLDER = re.compile(r"\{(path|line|locale|domain|text)\}")
 # Weblate's editor and search pages. Their `q` is a query language, in which a bare sentence is not a phrase.
@@ -55,6 +59,24 @@ def translation_url(pattern: str, location: PoPosition, locale: str, msgid: str)
 
     pattern = _WEBLATE_QUERY.sub(quote_phrase, pattern)
     return _PLACEHOLDER.sub(fill, pattern)
+
+
+def find_page_url(pattern: str, keys: Iterable[MessageKey], translations: Translations) -> str:
+    """Return the URL of the first entry of a hand-written page that needs work, or else of its first entry.
+
+    It is empty without a pattern, and for a page that `sync` has not added to the PO file yet.
+    """
+    first_url = ""
+    for key in keys if pattern else ():
+        context, msgid = key
+        location = translations.location(msgid, context)
+        # All pages share the title of `!!! note`, and an archived entry is not the one to edit.
+        if context == PAGE_TEXT or location is None or not location.where.endswith(f"/{OWN_PAGES}.po"):
+            continue
+        if translations.origin(key) != "project" and not is_optional(key):
+            return translation_url(pattern, location, translations.locale, msgid)
+        first_url = first_url or translation_url(pattern, location, translations.locale, msgid)
+    return first_url
 
 
 def _fit_into_url(text: str) -> str:

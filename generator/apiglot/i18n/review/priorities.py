@@ -4,9 +4,10 @@ from collections.abc import Container, Iterable
 
 from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.page_places import NAV_SECTION_PLACE
 from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.languages.prose import count_words
-from apiglot.i18n.po.entries import MessageKey, is_page_text
+from apiglot.i18n.po.entries import NAV_TITLE, MessageKey, is_page_text, read_page_uri, split_page_context
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.model.order import used_types
@@ -19,11 +20,13 @@ STEP_TITLES = {
     "fields": "Nested fields and shared types",
     "theme": "Navigation, search and notices",
     "operations": "Operations and parameters (collapsed)",
+    "navigation": "Titles in your navigation (not counted)",
     "pages": "Your own pages (counted apart)",
     "unused": "Other labels: menus, editors, exports (not counted)",
     "site": "Your site's titles and overrides (not counted)",
 }
-"""The steps, in order. Titles are last because teams leave many of them, such as product names, in English."""
+"""The steps, in order. Titles are last because teams leave many of them, such as product names, in English.
+Those of the navigation are on every guide, though, so they have their own step while guides are left."""
 UNCOUNTED_STEPS = frozenset({"unused", "site"})
 _THEME_SOURCES = ("/theme/", "/root/", "/scaffold/", "/site/", "/fragments/", "/indexes/", "/coverage.md.j2")
 
@@ -64,13 +67,15 @@ def group_into_steps(  # noqa: PLR0913 - `link_titles` is the one exception to t
 
     The `link_titles` among them are no more visible than the descriptions that have the links.
     """
+    messages = list(messages)
+    has_pages = any(is_page_text(message.key) and not is_outdated(message, translations) for message in messages)
     positions = {key: position for position, key in enumerate(labels) if key not in link_titles}
     top_types = _collect_top_types(api)
 
     def rank(message: Message) -> int:
         """Order labels by their position, and the API's texts with the most used first. Pages keep their order."""
         if is_page_text(message.key):
-            return 0
+            return _rank_block(message)
         return positions.get(message.key, -len(message.paths))
 
     groups: dict[str, list[Pending]] = {name: [] for name in STEP_TITLES}
@@ -79,6 +84,8 @@ def group_into_steps(  # noqa: PLR0913 - `link_titles` is the one exception to t
             step = "outdated"
         elif message.key in positions:
             step = "labels"
+        elif has_pages and message.msgctxt == NAV_TITLE:
+            step = "navigation"
         else:
             step = _choose_step(message, top_types, link_titles)
         location = translations.location(message.msgid, message.msgctxt)
@@ -86,6 +93,14 @@ def group_into_steps(  # noqa: PLR0913 - `link_titles` is the one exception to t
         line = location.lineno if location else 0
         groups[step].append(Pending(msgid=message.msgid, msgctxt=message.msgctxt, file=file, line=line))
     return tuple(PriorityGroup(name=name, messages=tuple(members)) for name, members in groups.items() if members)
+
+
+def _rank_block(message: Message) -> int:
+    """Put the titles in `nav_sections` first, then the home page, and then the other hand-written pages."""
+    _, place = split_page_context(message.msgctxt)
+    if place == NAV_SECTION_PLACE:
+        return 0
+    return 1 if read_page_uri(message.msgctxt) in {"index.md", "README.md"} else 2
 
 
 def _collect_top_types(api: Api) -> set[str]:

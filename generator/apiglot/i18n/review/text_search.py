@@ -12,6 +12,7 @@ import re
 import unicodedata
 from collections.abc import Iterator
 from enum import IntEnum
+from itertools import pairwise
 
 from apiglot.i18n.languages.grammar import PLACEHOLDER
 from apiglot.text.inline import MASK, iter_leaf_spans, plain_text
@@ -25,6 +26,8 @@ _VARIABLE = re.compile(rf"{PLACEHOLDER.pattern}|%\(\w+\)s")
 """Matches `{kind}` and `%(kind)s`."""
 _LINK_TARGET = re.compile(r"(?<=\])\([^\s()]*\)|\{ ?[#.:][^{}]*\}")
 """The target of a relative link, and the attributes that follow an element on a hand-written page."""
+_FOOTNOTES = re.compile(r"(?:\[\^[^\]\s]+\])+")
+"""Matches `[^order]` and `[^1][^2]`."""
 _URL_MASK = "\N{REPLACEMENT CHARACTER}"
 _MIN_WIDTH = 4
 """A shorter excerpt, or a shorter text around placeholders, could be anywhere."""
@@ -55,14 +58,25 @@ class TextSearch:
             return Fit.NONE
         shown = _strip_markdown(text)
         letters = _fold(shown)
-        if self._letters == letters:
+        copied = self._drop_footnote_numbers(text) if "[^" in text else self._letters
+        if copied == letters:
             return Fit.WHOLE
-        if self._letters in letters:
+        if copied in letters:
             sentences = [_fold(sentence) for sentence in split_sentences(shown)]
-            if self._letters in _join_runs(sentences):
+            if copied in _join_runs(sentences):
                 return Fit.SENTENCES
-            return Fit.PART if _is_distinctive(self._letters) else Fit.NONE
+            return Fit.PART if _is_distinctive(copied) else Fit.NONE
         return Fit.PART if self.count_letters_around_gaps(text) else Fit.NONE
+
+    def _drop_footnote_numbers(self, text: str) -> str:
+        """Return the copied letters without the numbers that a page shows where a text has `[^order]`."""
+        letters = self._letters
+        parts = [_fold(_strip_markdown(part)) for part in _FOOTNOTES.split(text)]
+        for before, after in pairwise(parts):
+            if before:
+                # The words around a number tell it from those of the text itself.
+                letters = re.sub(rf"(?<={before[-_MIN_WIDTH:]})\d+?(?={after[:_MIN_WIDTH] or '$'}|$)", "", letters)
+        return letters
 
     def count_letters_around_gaps(self, text: str) -> int:
         """Return how many letters a text matches outside its placeholders and URLs; 0 if the search does not fit it."""
@@ -87,7 +101,7 @@ class TextSearch:
 
 def _strip_markdown(text: str) -> str:
     """Return a text without its Markdown, as a page shows it."""
-    return html.unescape(_LINK_TARGET.sub("", plain_text(" ".join(text.split()))))
+    return html.unescape(_LINK_TARGET.sub("", plain_text(" ".join(_FOOTNOTES.sub("", text).split()))))
 
 
 def _fold(text: str) -> str:

@@ -20,7 +20,7 @@ from apiglot.site.locale.adapters.blog_pages import BlogPages
 from apiglot.site.locale.adapters.private_api import wrap_sidebar_title
 from apiglot.site.locale.folders import BorrowedFile, SiteFolders
 from apiglot.site.locale.home import GENERATED_PART, OVERVIEW_END, OVERVIEW_START
-from apiglot.site.locale.page_translation import PageTranslation, get_translation
+from apiglot.site.locale.page_translation import ENTRIES_URL, PageTranslation, get_translation
 from apiglot.text.translated.direction import is_right_to_left
 from apiglot.writers.pages.snippets import PARTIALS, Snippet, expand_snippets
 
@@ -124,13 +124,15 @@ class BorrowedPages:
         if "<h1" not in (page.content or ""):  # The theme would add the title outside the content.
             before = f"<h1>{page.title}</h1>\n{before}"
         if not page.meta.get("groups"):
-            page.content = self._mark_text(self._add_notice(before))
+            page.content = self._mark_text(self._add_notice(before, page))
         elif _has_open_container(before):  # Such as a tab around `<!-- kinds -->`, which cannot be cut in two.
-            page.content = self._mark_text(self._add_notice(before + wrap_in_language(generated, self._locale) + after))
+            page.content = self._mark_text(
+                self._add_notice(before + wrap_in_language(generated, self._locale) + after, page)
+            )
         elif before.strip():
-            page.content = self._mark_opening(before) + generated + self._mark_text(after)
+            page.content = self._mark_opening(before, page) + generated + self._mark_text(after)
         else:
-            page.content = generated + self._mark_opening(after)
+            page.content = generated + self._mark_opening(after, page)
         self._mark_contents(page.toc, generated)
 
     def _mark_translated(self, page: Page, translated: PageTranslation) -> None:
@@ -143,15 +145,16 @@ class BorrowedPages:
         page.content = self._notices.add_page_notice(html, translated.notice) if translated.notice else html
         self._mark_contents(page.toc, generated, translated.translated_anchors)
 
-    def _mark_opening(self, html: str) -> str:
+    def _mark_opening(self, html: str, page: Page) -> str:
         """Mark the first text of a page that has a generated part. Translated links to downloads follow its title."""
         if title := _OPENING_TITLE.match(html):
             heading = f"<h1 {_format_language(self._source)}{title['rest']}"
-            return self._add_notice(heading) + self._mark_text(html[title.end() :])
-        return self._mark_text(self._add_notice(html))
+            return self._add_notice(heading, page) + self._mark_text(html[title.end() :])
+        return self._mark_text(self._add_notice(html, page))
 
-    def _add_notice(self, html: str) -> str:
-        return self._notices.add_page_notice(html, self._notices.describe_untranslated(self._source))
+    def _add_notice(self, html: str, page: Page) -> str:
+        notice = self._notices.describe_untranslated(self._source, str(page.meta.get(ENTRIES_URL, "")))
+        return self._notices.add_page_notice(html, notice)
 
     def _mark_text(self, html: str) -> str:
         is_opposite = is_right_to_left(self._source) != is_right_to_left(self._locale)

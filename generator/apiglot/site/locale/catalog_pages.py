@@ -26,6 +26,7 @@ from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.languages.prose import count_words
 from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey
 from apiglot.i18n.review.coverage import Coverage
+from apiglot.i18n.review.links import find_page_url
 from apiglot.i18n.translations import Localized, Translations
 from apiglot.indexes.records import PageCoverage
 from apiglot.listing.translated_pages import select_catalog_pages
@@ -48,7 +49,7 @@ _WITHOUT_TAGS = frozenset({"image", "tooltip", "tab"})
 class CatalogPages:
     """Translates the pages of one locale's build."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 - the last two are keywords
         self,
         root: Path,
         project: ConfigFile,
@@ -56,6 +57,7 @@ class CatalogPages:
         labels: Translations,
         *,
         implied_titles: Mapping[str, str] = MappingProxyType({}),
+        link_pattern: str = "",
     ) -> None:
         """Load the catalog.
 
@@ -65,6 +67,7 @@ class CatalogPages:
             markdown_settings: The site's settings, of which `markdown_extensions` and `mdx_configs` are read.
             labels: The labels of the locale.
             implied_titles: The site's own translations for the title of `!!! note`, by that type.
+            link_pattern: The pattern for the URL of an entry, to which notices link.
         """
         self._root = root
         self._locale = labels.locale
@@ -78,6 +81,8 @@ class CatalogPages:
         self._translations = load_page_translations(self._locale, root)
         self._shown: dict[str, dict[MessageKey, Localized]] = {}
         """The texts of each page that was read, by `src_uri`."""
+        self._link_pattern = link_pattern
+        self._urls: dict[str, str] = {}
 
     def reload(self) -> set[str]:
         """Read the catalog again if it was saved during a preview. Return the `src_uri` of each page that changes.
@@ -90,7 +95,18 @@ class CatalogPages:
             return set()
         self._translations = load_page_translations(self._locale, self._root)
         self._stamp = stamp
-        return {src_uri for src_uri, texts in self._shown.items() if self._look_up(texts) != texts}
+        changed = set()
+        for src_uri, texts in self._shown.items():
+            if self._look_up(texts) != texts or self._find_url(texts) != self._urls[src_uri]:
+                changed.add(src_uri)
+        return changed
+
+    def get_url(self, src_uri: str) -> str:
+        """Return the URL of the entries of a page that `translate` has seen, or ""."""
+        return self._urls.get(src_uri, "")
+
+    def _find_url(self, keys: Iterable[MessageKey]) -> str:
+        return find_page_url(self._link_pattern, keys, self._translations)
 
     def translate(self, src_uri: str, meta: MutableMapping[str, Any], markdown: str) -> str:
         """Return a borrowed page's Markdown, and translate its front matter. With no translation, change nothing."""
@@ -100,14 +116,19 @@ class CatalogPages:
         keys = list_page_keys(src_uri, meta, blocks)
         self._shown[src_uri] = self._look_up(keys)
         texts = [self._shown[src_uri][key] for key in keys]
-        if not any(map(self._is_translated, texts)):
+        self._urls[src_uri] = self._find_url(keys)
+        # A built-in "Note" is a label, which does not make its page a translated one.
+        own_texts = [
+            text for key, text in self._shown[src_uri].items() if not self._translations.inherits_own_text(key)
+        ]
+        if not any(map(self._is_translated, own_texts)):
             return markdown
 
         meta_texts = dict(zip(list_meta_texts(meta), texts, strict=False))
         block_texts = list(zip(blocks, texts[len(meta_texts) :], strict=True))
         translated_starts = {block.start for block, text in block_texts if self._is_translated(text)}
         anchors = self._find_anchors(markdown, headings)
-        coverage = self._measure([text for key, text in self._shown[src_uri].items() if not is_optional(key)])
+        coverage = self._measure([text for text in own_texts if not is_optional(text.key)], self._urls[src_uri])
         meta[TRANSLATION] = PageTranslation(
             # The pseudo-locale has no translator to tell.
             notice="" if self._locale == PSEUDO_LOCALE else self._notices.describe_written_page(coverage),
@@ -120,10 +141,10 @@ class CatalogPages:
 
         changes = []
         for block, text in block_texts:
-            if self._is_translated(text):
+            if site_title := self._find_site_title(block, text):
+                changes.append((block, site_title))
+            elif self._is_translated(text):
                 changes.append((block, self._format_translation(block, text, markdown)))
-            elif block.is_implicit and block.msgid.lower() in self._implied_titles:
-                changes.append((block, self._implied_titles[block.msgid.lower()]))
             elif is_optional(text.key):
                 continue
             # A tag would hide a formula from an extension that looks for it at the start of a block.
@@ -131,6 +152,13 @@ class CatalogPages:
                 changes.append((block, self._mark_untranslated(block.read(markdown), block, coverage)))
         # A mark does not change an anchor, and the site knows an untranslated heading's better than `_find_anchors`.
         return rewrite_page(markdown, changes, {start: anchors.get(start, "") for start in translated_starts})
+
+    def _find_site_title(self, block: PageBlock, text: Localized) -> str:
+        """Return the site's own title for `!!! note`. It yields to the project's translation, but not to a built-in."""
+        has_own_translation = self._is_translated(text) and not self._translations.inherits_own_text(text.key)
+        return (
+            self._implied_titles.get(block.msgid.lower(), "") if block.is_implicit and not has_own_translation else ""
+        )
 
     def _translate_meta(self, meta: MutableMapping[str, Any], texts: Mapping[str, Localized]) -> None:
         translated = {}
@@ -198,7 +226,7 @@ class CatalogPages:
         may_be_list = block.kind in {"paragraph", "list item"}
         return mark_language(written, language_tag(source), direction, has_badge=has_badge, may_be_list=may_be_list)
 
-    def _measure(self, texts: Collection[Localized]) -> PageCoverage:
+    def _measure(self, texts: Collection[Localized], url: str) -> PageCoverage:
         """Count the words of each distinct text once, as on a page of the reference."""
         words: Counter[str] = Counter()
         for text in texts:
@@ -210,6 +238,7 @@ class CatalogPages:
             has_fallback="fallback" in words,
             has_other_fallback=not self._translations.source.is_english,
             built_in="own" if any(text.origin == "built-in" for text in texts) else "",
+            url=url,
         )
 
     def _find_anchors(self, markdown: str, headings: Sequence[Heading]) -> dict[int, str]:

@@ -6,6 +6,8 @@ from apiglot.record import Record
 
 TRANSLATION = "apiglot_translation"
 """The key of a `PageTranslation` in `page.meta`, which makes it part of the digest that decides a page's reuse."""
+ENTRIES_URL = "apiglot_entries_url"
+"""Likewise, the key of the URL of a page's entries, if none of them is translated."""
 
 
 class PageTranslation(Record, frozen=True, kw_only=True):
@@ -29,7 +31,7 @@ def get_translation(page: Page) -> PageTranslation | None:
 
 def select_shared_meta(page: Page) -> dict[str, object]:
     """Return the front matter that other pages may show. A new description or notice changes only the page itself."""
-    shared = {**page.meta, "description": None}
+    shared = {**page.meta, "description": None, ENTRIES_URL: None}
     if translation := get_translation(page):
         shared[TRANSLATION] = translation.has_title  # The sidebar marks an untranslated title.
     return shared

@@ -14,14 +14,12 @@ from apiglot.commands.comparing.sides.loading import Inputs
 from apiglot.errors import ConfigError
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.page_lines import locate_page_texts
-from apiglot.i18n.extraction.page_texts import list_meta_texts, list_page_keys
+from apiglot.i18n.extraction.site_texts import map_page_uris
 from apiglot.i18n.merging.block_pairs import pair_blocks
 from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey, read_page_uri
 from apiglot.listing.files import split_page
 from apiglot.model.storage.oversized import read_project_file
-from apiglot.text.page_blocks import find_page_blocks
 from apiglot.workspace.messages import list_targets
-from apiglot.workspace.page_texts import read_page_texts
 
 _ONLY_MARKS = re.compile(r"(?:[\s>#|*+:-]|\d+\.)*")
 """Matches `1. ` or `| | |`, which is what remains of a list item or a row without its texts."""
@@ -58,6 +56,9 @@ class Guide:
     @cached_property
     def texts(self) -> list[GuideText]:
         """Its texts in reading order, also the repeated ones."""
+        from apiglot.i18n.extraction.page_texts import list_meta_texts, list_page_keys  # noqa: PLC0415 - for guides only
+        from apiglot.text.page_blocks import find_page_blocks  # noqa: PLC0415
+
         markdown, meta = split_page(self.content)
         blocks, meta_texts = find_page_blocks(markdown), list_meta_texts(meta)
         keys = list_page_keys(self.src_uri, meta, blocks)
@@ -68,6 +69,9 @@ class Guide:
     @cached_property
     def rest(self) -> list[str]:
         """The lines that remain without the texts, such as code samples and the other front matter."""
+        from apiglot.i18n.extraction.page_texts import list_meta_texts  # noqa: PLC0415 - for guides only
+        from apiglot.text.page_blocks import find_page_blocks  # noqa: PLC0415
+
         markdown, meta = split_page(self.content)
         pieces, position = [], 0
         for block in find_page_blocks(markdown):
@@ -94,15 +98,16 @@ def read_guides(inputs: Inputs) -> Guides | None:
         return Guides({}, ())
     if not (config.site or inputs.host):
         return None
+    from apiglot.workspace.page_texts import read_page_texts  # noqa: PLC0415 - few projects need it
+
     locales = [locale for locale in list_targets(config) if locale != config.source_locale]
     try:
         messages = read_page_texts(inputs.root, config, locales)
     except ConfigError:  # `check` and the build report it.
         return None
 
-    owners = {read_page_uri(text.msgctxt): text.paths[0].owner for text in messages if text.msgctxt != PAGE_TEXT}
     pages = {}
-    for src_uri, owner in owners.items():
+    for owner, src_uri in map_page_uris(messages).items():
         file = Path(os.path.normpath(inputs.root.resolve() / owner))
         # No report may quote the target of a link, which can be any file of the machine.
         if inputs.tree.contains(file) and not inputs.tree.is_link(file):
