@@ -170,6 +170,18 @@ def test_the_doc_diff_has_a_language_that_only_another_configuration_builds(host
     assert "Loans are free." in json.dumps(json.loads(result.stdout))
 
 
+def test_the_doc_diff_shows_and_counts_a_reworded_guide_before_sync(host):
+    write_files(host, {"docs/guides/fees.md": FEES.replace("a coin", "two coins")})
+
+    report = json.loads(apiglot(host, "diff", "HEAD", "--format", "json").stdout)
+
+    pages = {(page["locale"], page["src_uri"], *page["causes"]) for page in report["page_diff"]["pages"]}
+    assert {("en", "guides/fees.md", "guide"), ("uk", "guides/fees.md", "guide")} == pages
+    assert "two coins" in report["page_diff"]["passages"][0]["after"]
+    assert [1] == [impact["fuzzy"]["messages"] + impact["new"]["messages"] for impact in report["translations"]]
+    assert [] == report["page_diff"]["not_compared"]
+
+
 def test_check_finds_a_lost_link_that_an_included_file_defines(host):
     config = host / "mkdocs.yml"
     snippets = "  - admonition\n  - pymdownx.snippets: {auto_append: [links.md]}\n"

@@ -1,7 +1,7 @@
 """What a change of the API costs each translation."""
 
 from apiglot.changes.reports.content import Cost, MessageImpact, TranslationImpact
-from apiglot.commands.comparing.api.translations import find_translation_impacts
+from apiglot.commands.comparing.impacts import find_translation_impacts
 
 from tests.i18n.builders import LAYOUT, message, started, translated
 

@@ -73,7 +73,8 @@ class Guide:
         from apiglot.text.page_blocks import find_page_blocks  # noqa: PLC0415
 
         markdown, meta = split_page(self.content)
-        pieces, position = [], 0
+        pieces: list[str] = []
+        position = 0
         for block in find_page_blocks(markdown):
             pieces += (markdown[position : block.start], block.attributes)
             position = block.end

@@ -29,7 +29,7 @@ from apiglot.changes.pages import (
 )
 from apiglot.changes.reports.content import TranslationImpact
 from apiglot.changes.reports.page_summary import to_runs
-from apiglot.commands.comparing.api.translations import find_translation_impacts
+from apiglot.commands.comparing.impacts import find_translation_impacts
 from apiglot.commands.comparing.pages.editions import Edition, EditionStep, blame_steps
 from apiglot.commands.comparing.pages.guide_texts import Edit, Guide, Guides, GuideText, align_texts
 from apiglot.commands.comparing.pages.reading import PageReader
