@@ -138,6 +138,7 @@ def test_the_preview_follows_the_catalog_and_asks_for_sync_after_a_rename(tmp_pa
         write_guides(project, {"lockers.md": None, "boxes.md": GUIDES["lockers.md"]})
         wait_for_text(f"{url}uk/guides/boxes/", "Lockers")
         wait_for_log(log, "guides/boxes.md: is not in own_pages.po yet; run `apiglot sync`")
+        wait_for_text(f"{url}uk/coverage/", "guides/boxes.md")
 
 
 def compare_respelled(project, guides):

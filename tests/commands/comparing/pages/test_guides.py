@@ -98,6 +98,16 @@ def test_the_comment_summarizes_a_long_guide(project):
     assert "Zone 39" in print_report(project, "html")
 
 
+def test_the_implied_title_of_a_new_note_is_neither_work_nor_an_unreviewed_translation(project):
+    edit_guides(project, {"fees.md": f"{FEES}\n!!! note\n    Ask at the desk.\n"})
+
+    summary = print_report(project, "text")
+
+    assert "uk: 1 (4 words) to translate" in summary
+    assert "unreviewed" not in summary
+    assert "outside the page diff" not in summary
+
+
 def test_equal_words_in_two_new_guides_count_until_each_is_translated(project):
     edit_guides(project, {"a.md": "# Next steps\n", "b.md": "# Next steps\n"})
     catalog = open_catalog(project)

@@ -21,8 +21,9 @@ from apiglot.listing.files import split_page
 from apiglot.model.storage.oversized import read_project_file
 from apiglot.workspace.messages import list_targets
 
-_ONLY_MARKS = re.compile(r"(?:[\s>#|*+:-]|\d+\.)*")
-"""Matches `1. ` or `| | |`, which is what remains of a list item or a row without its texts."""
+_ONLY_MARKS = re.compile(r"(?:[\s>#|*+:-]|\d+\.)*(?:!!! \w+ *)?")
+"""Matches `1. ` or `| | |`, which is what remains of a list item or a row without its texts, and
+`!!! note`, whose type is its title."""
 
 
 class GuideText(NamedTuple):
