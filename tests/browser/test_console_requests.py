@@ -117,7 +117,7 @@ def test_an_optional_value_that_a_reader_types_is_sent_like_a_required_one(tabs,
 @pytest.mark.parametrize(
     ("name", "least"), [("petstore.yaml", 29), ("museum.yaml", 9), ("starter", 13), ("workshop.yaml", 51)]
 )
-@pytest.mark.ci_cases(name=["museum.yaml"])
+@pytest.mark.repeats("test_each_shape_is_sent_as_in_the_sample_unless_a_browser_cannot_send_it")
 def test_each_operation_of_a_real_document_is_sent_as_in_its_sample(tabs, api, tmp_path, name, least):
     source = require_data(f"rest/{name}")
     site = build(source / "openapi.yaml" if source.is_dir() else source, tmp_path / "site", api)
