@@ -110,6 +110,17 @@ def test_an_untranslated_entry_beside_a_translated_one_says_so(top):
         assert "original language" not in (top / folder / "changes.md").read_text(encoding="utf-8")
 
 
+def test_a_language_without_built_in_labels_can_translate_those_around_a_reworded_text(top):
+    record(top, with_note(OLD_NOTE), with_note(NEW_NOTE))
+    edit(top / "apiglot.yml", "[en, uk]", "[en, pl]")
+
+    run_apiglot("sync")
+
+    offered = {entry.msgid for entry in polib.pofile(str(top / "locales/pl/LC_MESSAGES/ui.po"))}
+    assert "Changed descriptions are shown in their original language." in offered
+    assert {"Change in the original", "Only in the original language"} <= offered
+
+
 @pytest.mark.parametrize("is_published", [False, True])
 def test_a_draft_is_shown_only_if_drafts_are_published_and_then_with_its_label(top, is_published):
     record(top, with_note(OLD_NOTE), with_note(NEW_NOTE), TRANSLATIONS)

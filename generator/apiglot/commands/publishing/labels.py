@@ -22,6 +22,13 @@ from apiglot.listing import copy_labels
 from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.state import ProjectState
 
+_AROUND_REWORDED_TEXTS = (
+    "Changed descriptions are shown in their original language.",
+    "Change in the original",
+    "Only in the original language",
+)
+"""The labels that `parts/release.md.j2` prints only in a translation."""
+
 
 @dataclass
 class FoundLabels:
@@ -138,12 +145,24 @@ def _list_status_labels(project: ProjectState) -> Iterator[MessageKey]:
             yield from ((phrase.context, phrase.msgid) for phrase in (DRAFT, DRAFT_SOURCE, DRAFT_ORIGINAL))
     if any(load_attributions(locale, project.root) for locale in project.languages.targets):
         yield "", ADAPTED_FROM
+    if _lists_reworded_texts(project):
+        yield from (("", msgid) for msgid in _AROUND_REWORDED_TEXTS)
     if project.config.site:
         yield "", copy_labels.ORIGINAL_CHANGED
         if project.config.page_fallback:
             yield from copy_labels.ON_STATUS_PAGE
         if project.config.translations.pages:
             yield from copy_labels.WITH_CATALOG_PAGES
+
+
+def _lists_reworded_texts(project: ProjectState) -> bool:
+    """Return whether *What changed* has an entry about a description."""
+    releases = project.visible.api.releases
+    if not releases or project.config.exports_only_sources:
+        return False
+    from apiglot.changes.rules import TEXT_RULES  # noqa: PLC0415 - it reads all rules of `diff`
+
+    return any(change.rule in TEXT_RULES for release in releases for change in release.changes)
 
 
 def _find_source_labels(project: ProjectState) -> tuple[MessageKey, ...]:
