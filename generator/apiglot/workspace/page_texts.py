@@ -9,7 +9,7 @@ from apiglot.config import ConfigFile
 from apiglot.i18n.catalogs.harvested_pages import read_harvested_pages
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.page_lines import find_first_line
-from apiglot.i18n.extraction.page_texts import PageText, SplitPage, create_page_messages, list_page_texts
+from apiglot.i18n.extraction.page_texts import SplitPage, TextUse, create_page_messages, list_text_uses
 from apiglot.listing.files import split_page
 from apiglot.listing.home_page import is_starter
 from apiglot.listing.translated_pages import find_counterpart, select_catalog_pages
@@ -40,7 +40,7 @@ def read_page_texts(
         for src_uri in select_catalog_pages(config, (*files.list_borrowed(own, source), *moving)):
             borrowers.setdefault(src_uri, []).append(locale)
 
-    splits = CachedResults(root, "page-texts", list[PageText])
+    splits = CachedResults(root, "page-texts", list[TextUse])
     pages = []
     for src_uri in sorted(borrowers):
         content = source.read(src_uri)
@@ -75,5 +75,5 @@ def _list_unlisted_lines(content: bytes) -> list[int]:
     return [first + markdown.count("\n", 0, position) for position in find_page_parts(markdown).unlisted]
 
 
-def _split(src_uri: str, content: bytes) -> list[PageText]:
-    return list_page_texts(src_uri, content, *split_page(content))
+def _split(src_uri: str, content: bytes) -> list[TextUse]:
+    return list_text_uses(src_uri, content, *split_page(content))

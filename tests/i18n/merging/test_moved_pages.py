@@ -1,7 +1,7 @@
 """The texts that follow a move from one hand-written page to another."""
 
 import pytest
-from apiglot.i18n.extraction.page_texts import SplitPage, create_page_messages, list_page_texts
+from apiglot.i18n.extraction.page_texts import SplitPage, create_page_messages, list_text_uses
 from apiglot.i18n.merging.moved_pages import find_moves
 from apiglot.i18n.merging.predecessors import find_predecessors
 from apiglot.i18n.po.entries import Catalog, PoEntry, is_page_text
@@ -13,7 +13,7 @@ def extract(pages: dict[str, list[str]]):
     split = []
     for name, blocks in pages.items():
         markdown = "\n\n".join(blocks)
-        split.append(SplitPage(name, list_page_texts(name, markdown.encode(), markdown, {}), ("uk",)))
+        split.append(SplitPage(name, list_text_uses(name, markdown.encode(), markdown, {}), ("uk",)))
     return create_page_messages(split)
 
 

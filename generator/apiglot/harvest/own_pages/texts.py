@@ -7,12 +7,12 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from apiglot.i18n.extraction.page_lines import Position, find_first_line, locate_page_texts
-from apiglot.i18n.extraction.page_texts import NAV_SECTIONS, list_meta_texts, list_page_keys
+from apiglot.i18n.extraction.guide_texts import NAV_SECTIONS, read_guide_texts
+from apiglot.i18n.extraction.page_lines import Position, find_first_line
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.record import Record
 from apiglot.text.literals import find_literals
-from apiglot.text.page_blocks import BlockKind, PageBlock, find_page_blocks
+from apiglot.text.page_blocks import BlockKind, PageBlock
 
 BLOCK = "␣"
 """Stands for a block in the rest of a page."""
@@ -90,17 +90,13 @@ class TranslatedFile(Record, frozen=True, kw_only=True):
 
 def split_texts(src_uri: str, content: bytes, markdown: str, meta: Mapping[str, Any]) -> SplitFile:
     """Split a file, of which MkDocs has read `markdown` and `meta`. `src_uri` is that of the original."""
-    blocks = find_page_blocks(markdown)
-    keys = list_page_keys(src_uri, meta, blocks)
-    placed = zip(keys, locate_page_texts(content, markdown, list_meta_texts(meta), blocks), strict=True)
-
-    meta_texts = {}
-    for name in list_meta_texts(meta):
-        key, position = next(placed)
-        meta_texts[name] = FileText(key, "title", position)
-    texts = []
-    for block, (key, position) in zip(blocks, placed, strict=True):
-        texts.append(FileText(key, block.kind, position, anchor="".join(_ID.findall(block.attributes))))
+    meta_texts, texts, blocks = {}, [], []
+    for text in read_guide_texts(src_uri, content, markdown, meta):
+        if block := text.block:
+            texts.append(FileText(text.key, block.kind, text.position, anchor="".join(_ID.findall(block.attributes))))
+            blocks.append(block)
+        else:
+            meta_texts[text.meta_key] = FileText(text.key, "title", text.position)
 
     other_meta = {str(name): value for name, value in meta.items() if name not in meta_texts}
     if isinstance(sections := other_meta.get(NAV_SECTIONS), dict):

@@ -1,51 +1,37 @@
-"""The messages for the hand-written pages that `translations.pages` names: one for each paragraph, heading or cell.
-
-A message belongs to its page, with a msgctxt like `page: guides/fees.md`. A short text also belongs to its place there;
-see page_places.py. Only the title that `!!! note` implies is shared by all pages, with the msgctxt `page: *`.
-"""
+"""Make the messages of guides: one for each distinct key, with all its uses."""
 
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 from urllib.parse import quote
 
+from apiglot.i18n.extraction.guide_texts import read_guide_texts
 from apiglot.i18n.extraction.messages import Message
-from apiglot.i18n.extraction.page_lines import locate_page_texts
-from apiglot.i18n.extraction.page_places import NAV_SECTION_PLACE, is_optional, is_sentence
+from apiglot.i18n.extraction.page_places import is_optional
 from apiglot.i18n.extraction.texts import OWN_PAGES, TextPath
 from apiglot.i18n.po.entries import (
     IN_CONDITION,
     MAY_BE_NAME,
     PAGE_TEXT,
-    WRITERS_CONTEXT,
     MessageKey,
-    format_page_context,
-    make_sentence_context,
 )
-from apiglot.text.page_msgids import create_label, create_msgid
+from apiglot.text.page_msgids import create_label
 
-if TYPE_CHECKING:
-    from apiglot.text.page_blocks import PageBlock
-
-NAV_SECTIONS = "nav_sections"
 _CONDITION_TAG = re.compile(
     # The start of `{% if beta %}` or `{%- endif %}`, also with the other usual delimiters of mkdocs-macros.
     r"[{\[<(]%[-+]?\s*(?:(?P<start>if)|(?P<end>endif))\b"
     r"|\{%[-+]?\s*raw\b.*?\{%[-+]?\s*endraw\b|\{#.*?#\}",  # A sample or a comment, whose tags have no effect.
     re.DOTALL,
 )
-_CONTEXT = re.compile(r"<!--\s*context:(?P<text>.*?)-->")
-"""`<!-- context: of a map -->`, with which a writer gives one use of a text its own entry."""
 
 
-class PageText(NamedTuple):
-    """One use of a message in a page."""
+class TextUse(NamedTuple):
+    """What a message needs to know about one `GuideText`. The cache keeps these."""
 
     key: MessageKey
     place: str
-    """For the translator: `cell, column “Price”, row “Basic”`. It names no section: a renamed heading would change
-    every entry below it, and conflict with other edits."""
+    """For the translator: `cell, column “Price”, row “Basic”`."""
     line: int
     is_conditional: bool
 
@@ -55,53 +41,9 @@ class SplitPage(NamedTuple):
 
     file: str
     """Relative to the project."""
-    texts: Sequence[PageText]
+    texts: Sequence[TextUse]
     locales: tuple[str, ...]
     """The locales that translate it."""
-
-
-def list_meta_texts(meta: Mapping[str, Any]) -> dict[str, str]:
-    """Return the msgids of the front matter that readers see, by key. The first section is `nav_sections.1`."""
-    texts = {name: meta.get(name) for name in ("title", "description")}
-    if isinstance(sections := meta.get(NAV_SECTIONS), dict):
-        texts |= {f"{NAV_SECTIONS}.{number}": title for number, title in enumerate(sections, 1)}
-    msgids = {}
-    for name, text in texts.items():
-        if isinstance(text, str) and (msgid := create_msgid(text.strip(), {})):
-            msgids[name] = msgid
-    return msgids
-
-
-def list_page_keys(src_uri: str, meta: Mapping[str, Any], blocks: Iterable[PageBlock]) -> list[MessageKey]:
-    """Return the key of each text of a page: those of the front matter, and then those of its blocks."""
-    keys = []
-    for name, msgid in list_meta_texts(meta).items():
-        # A title usually repeats the first heading, and then shares its entry.
-        place = "heading" if name == "title" else _describe_meta_text(name)
-        keys.append(_create_key(src_uri, place, msgid))
-    for block in blocks:
-        place = _describe_block(block)
-        if context := _CONTEXT.search("".join(block.comments)):
-            place += f", {WRITERS_CONTEXT}{create_label(context['text'])}”"
-        keys.append((PAGE_TEXT, block.msgid) if block.is_implicit else _create_key(src_uri, place, block.msgid))
-    return keys
-
-
-def _create_key(src_uri: str, place: str, msgid: str) -> MessageKey:
-    context = format_page_context(src_uri, place)
-    return make_sentence_context(context) if is_sentence(msgid) else context, msgid
-
-
-def _describe_meta_text(name: str) -> str:
-    return NAV_SECTION_PLACE if name.startswith(NAV_SECTIONS) else f"the page's {name}"
-
-
-def _describe_block(block: PageBlock) -> str:
-    if block.cell is None:
-        return block.kind
-    if block.cell.is_heading:
-        return "column heading"
-    return f"{block.kind}, column “{create_label(block.cell.column)}”"
 
 
 def _find_conditions(markdown: str) -> list[range]:
@@ -115,29 +57,23 @@ def _find_conditions(markdown: str) -> list[range]:
     return spans
 
 
-def list_page_texts(src_uri: str, content: bytes, markdown: str, meta: Mapping[str, Any]) -> list[PageText]:
-    """Return the texts of a file in the order of `list_page_keys`, also the repeated ones."""
-    from apiglot.text.page_blocks import find_page_blocks  # noqa: PLC0415 - it loads Python-Markdown
-
-    blocks, meta_texts = find_page_blocks(markdown), list_meta_texts(meta)
-    positions = locate_page_texts(content, markdown, meta_texts, blocks)
-    placed = zip(list_page_keys(src_uri, meta, blocks), positions, strict=True)
-    texts = []
-    for name in meta_texts:
-        key, position = next(placed)
-        texts.append(PageText(key, _describe_meta_text(name), position.line, is_conditional=False))
+def list_text_uses(src_uri: str, content: bytes, markdown: str, meta: Mapping[str, Any]) -> list[TextUse]:
+    """Return a use for each text of a file, of which MkDocs has read `markdown` and `meta`."""
     conditions = _find_conditions(markdown)
-    for block, (key, position) in zip(blocks, placed, strict=True):
-        row = create_label(block.cell.row) if block.cell else ""
-        place = _describe_block(block) + (f", row “{row}”" if row else "")
-        is_conditional = any(span.start < block.end and block.start < span.stop for span in conditions)
-        texts.append(PageText(key, place, position.line, is_conditional))
-    return texts
+    uses = []
+    for text in read_guide_texts(src_uri, content, markdown, meta):
+        place, is_conditional = text.place, False
+        if block := text.block:
+            if block.cell and (row := create_label(block.cell.row)):
+                place += f", row “{row}”"
+            is_conditional = any(span.start < block.end and block.start < span.stop for span in conditions)
+        uses.append(TextUse(text.key, place, text.position.line, is_conditional))
+    return uses
 
 
 def create_page_messages(pages: Iterable[SplitPage]) -> list[Message]:
     """Return one message for each distinct key, with the paths and locales of all its uses."""
-    uses: dict[MessageKey, list[tuple[SplitPage, PageText]]] = {}
+    uses: dict[MessageKey, list[tuple[SplitPage, TextUse]]] = {}
     for page in pages:
         for text in page.texts:
             uses.setdefault(text.key, []).append((page, text))
@@ -169,7 +105,7 @@ def create_page_messages(pages: Iterable[SplitPage]) -> list[Message]:
     return messages
 
 
-def _write_comment(key: MessageKey, uses: Sequence[tuple[SplitPage, PageText]]) -> str:
+def _write_comment(key: MessageKey, uses: Sequence[tuple[SplitPage, TextUse]]) -> str:
     # A model gets the comment of a text that is public anywhere, so it must not name a row that a condition hides.
     page, text = min(uses, key=lambda use: use[1].is_conditional)
     lines = [f"{page.file}, {text.place}"]

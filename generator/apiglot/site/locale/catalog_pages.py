@@ -19,8 +19,8 @@ from apiglot.document import phrases
 from apiglot.files.stamps import stamp_file
 from apiglot.fragments.notices import Notices
 from apiglot.fragments.theme_strings import load_page_translations
+from apiglot.i18n.extraction.guide_texts import NAV_SECTIONS, list_guide_texts
 from apiglot.i18n.extraction.page_places import is_optional
-from apiglot.i18n.extraction.page_texts import NAV_SECTIONS, list_meta_texts, list_page_keys
 from apiglot.i18n.extraction.texts import OWN_PAGES
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.languages.prose import count_words
@@ -113,19 +113,16 @@ class CatalogPages:
         if not select_catalog_pages(self._project, [src_uri]):
             return markdown
         blocks, headings, _ = find_page_parts(markdown)
-        keys = list_page_keys(src_uri, meta, blocks)
-        self._shown[src_uri] = self._look_up(keys)
-        texts = [self._shown[src_uri][key] for key in keys]
-        self._urls[src_uri] = self._find_url(keys)
+        texts = list_guide_texts(src_uri, meta, blocks)
+        shown = self._shown[src_uri] = self._look_up(text.key for text in texts)
+        self._urls[src_uri] = self._find_url(shown)
         # A built-in "Note" is a label, which does not make its page a translated one.
-        own_texts = [
-            text for key, text in self._shown[src_uri].items() if not self._translations.inherits_own_text(key)
-        ]
+        own_texts = [text for key, text in shown.items() if not self._translations.inherits_own_text(key)]
         if not any(map(self._is_translated, own_texts)):
             return markdown
 
-        meta_texts = dict(zip(list_meta_texts(meta), texts, strict=False))
-        block_texts = list(zip(blocks, texts[len(meta_texts) :], strict=True))
+        meta_texts = {text.meta_key: shown[text.key] for text in texts if text.meta_key}
+        block_texts = [(text.block, shown[text.key]) for text in texts if text.block]
         translated_starts = {block.start for block, text in block_texts if self._is_translated(text)}
         anchors = self._find_anchors(markdown, headings)
         coverage = self._measure([text for text in own_texts if not is_optional(text.key)], self._urls[src_uri])
@@ -156,9 +153,9 @@ class CatalogPages:
     def _find_site_title(self, block: PageBlock, text: Localized) -> str:
         """Return the site's own title for `!!! note`. It yields to the project's translation, but not to a built-in."""
         has_own_translation = self._is_translated(text) and not self._translations.inherits_own_text(text.key)
-        return (
-            self._implied_titles.get(block.msgid.lower(), "") if block.is_implicit and not has_own_translation else ""
-        )
+        if has_own_translation or not block.is_implicit:
+            return ""
+        return self._implied_titles.get(block.msgid.lower(), "")
 
     def _translate_meta(self, meta: MutableMapping[str, Any], texts: Mapping[str, Localized]) -> None:
         translated = {}

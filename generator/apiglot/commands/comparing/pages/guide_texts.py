@@ -8,36 +8,24 @@ from difflib import SequenceMatcher
 from functools import cached_property
 from itertools import groupby
 from pathlib import Path
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from apiglot.commands.comparing.sides.loading import Inputs
 from apiglot.errors import ConfigError
 from apiglot.i18n.extraction.messages import Message
-from apiglot.i18n.extraction.page_lines import locate_page_texts
 from apiglot.i18n.extraction.site_texts import map_page_uris
 from apiglot.i18n.merging.block_pairs import pair_blocks
-from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey, read_page_uri
+from apiglot.i18n.po.entries import PAGE_TEXT, read_page_uri
 from apiglot.listing.files import split_page
 from apiglot.model.storage.oversized import read_project_file
 from apiglot.workspace.messages import list_targets
 
+if TYPE_CHECKING:
+    from apiglot.i18n.extraction.guide_texts import GuideText
+
 _ONLY_MARKS = re.compile(r"(?:[\s>#|*+:-]|\d+\.)*(?:!!! \w+ *)?")
 """Matches `1. ` or `| | |`, which is what remains of a list item or a row without its texts, and
 `!!! note`, whose type is its title."""
-
-
-class GuideText(NamedTuple):
-    """A block of a guide, or a text of its front matter."""
-
-    key: MessageKey
-    line: int
-    is_heading: bool = False
-    """Whether it is a heading, or the `title` of the front matter."""
-
-    @property
-    def msgid(self) -> str:
-        """Its Markdown on one line."""
-        return self.key[1]
 
 
 class Edit(NamedTuple):
@@ -57,31 +45,22 @@ class Guide:
     @cached_property
     def texts(self) -> list[GuideText]:
         """Its texts in reading order, also the repeated ones."""
-        from apiglot.i18n.extraction.page_texts import list_meta_texts, list_page_keys  # noqa: PLC0415 - for guides only
-        from apiglot.text.page_blocks import find_page_blocks  # noqa: PLC0415
+        from apiglot.i18n.extraction.guide_texts import read_guide_texts  # noqa: PLC0415 - for guides only
 
-        markdown, meta = split_page(self.content)
-        blocks, meta_texts = find_page_blocks(markdown), list_meta_texts(meta)
-        keys = list_page_keys(self.src_uri, meta, blocks)
-        lines = [position.line for position in locate_page_texts(self.content, markdown, meta_texts, blocks)]
-        are_headings = [name == "title" for name in meta_texts] + [block.kind == "heading" for block in blocks]
-        return list(map(GuideText, keys, lines, are_headings, strict=True))
+        return read_guide_texts(self.src_uri, self.content, *split_page(self.content))
 
     @cached_property
     def rest(self) -> list[str]:
         """The lines that remain without the texts, such as code samples and the other front matter."""
-        from apiglot.i18n.extraction.page_texts import list_meta_texts  # noqa: PLC0415 - for guides only
-        from apiglot.text.page_blocks import find_page_blocks  # noqa: PLC0415
-
         markdown, meta = split_page(self.content)
         pieces: list[str] = []
         position = 0
-        for block in find_page_blocks(markdown):
+        for block in filter(None, (text.block for text in self.texts)):
             pieces += (markdown[position : block.start], block.attributes)
             position = block.end
         pieces.append(markdown[position:])
         lines = [line for line in "".join(pieces).splitlines() if not _ONLY_MARKS.fullmatch(line)]
-        compared = {*list_meta_texts(meta), "redirect_from"}
+        compared = {"redirect_from", *(text.meta_key for text in self.texts)}
         return lines + [f"{name}: {value}" for name, value in meta.items() if name not in compared]
 
 

@@ -7,7 +7,7 @@ English. One that had a translation gets the passage from that translation to th
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from mkdocs.exceptions import PluginError
 from msgspec.structs import replace
@@ -31,7 +31,7 @@ from apiglot.changes.reports.content import TranslationImpact
 from apiglot.changes.reports.page_summary import to_runs
 from apiglot.commands.comparing.impacts import find_translation_impacts
 from apiglot.commands.comparing.pages.editions import Edition, EditionStep, blame_steps
-from apiglot.commands.comparing.pages.guide_texts import Edit, Guide, Guides, GuideText, align_texts
+from apiglot.commands.comparing.pages.guide_texts import Edit, Guide, Guides, align_texts
 from apiglot.commands.comparing.pages.reading import PageReader
 from apiglot.commands.comparing.pages.sites import ComparedSite, OwnSite
 from apiglot.document.structure.sitemap import folder_uri
@@ -43,6 +43,9 @@ from apiglot.i18n.translations import Translations
 from apiglot.listing.files import split_page
 from apiglot.listing.former_urls import resolve_former_urls
 from apiglot.output import format_count, format_list
+
+if TYPE_CHECKING:
+    from apiglot.i18n.extraction.guide_texts import GuideText
 
 _QUOTED_WORDS = 150
 """Of a new guide, the comment quotes about this many words, and then only its headings."""
@@ -211,7 +214,7 @@ class _LocaleGuides:
         old_text, new_text = _show(edit.before, self._old), _show(edit.after, self._new)
         if old_text != new_text:  # Otherwise a draft was approved, for example, and only loses its label.
             first = (edit.after or edit.before)[0]
-            place = PassagePosition(src_uri=src_uri, label=section, line=first.line)
+            place = PassagePosition(src_uri=src_uri, label=section, line=first.position.line)
             self._passages.append(
                 PassageChange(
                     locale=self._locale,

@@ -134,8 +134,8 @@ def _attach_host(side: Side, host: Host) -> Side:
     try:
         committed = replace(_find_host_in_commit(tree, host), further_files=host.further_files)
     except ConfigError as error:
-        side = replace(side, inputs=replace(side.inputs, host=_assume_host(tree, host)))
-        return side.add_notices(report_base_fault(tree.working.describe(host.file), error.message))
+        assumed = replace(side, inputs=replace(side.inputs, host=_assume_host(tree, host)))
+        return assumed.add_notices(report_base_fault(tree.working.describe(host.file), error.message))
     return replace(side, inputs=replace(side.inputs, host=committed))
 
 
