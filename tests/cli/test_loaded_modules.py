@@ -42,7 +42,10 @@ def test_a_project_with_a_crd_loads_at_most_the_importer(tmp_path):
 
     assert "apiglot.commands.checking.runner" in loaded
     assert loaded & OPTIONAL == set()
-    assert loaded & {"apiglot.text.page_msgids", "apiglot.text.page_blocks", "apiglot.workspace.page_texts"} == set()
+    assert (
+        loaded & {"apiglot.text.guides.msgids", "apiglot.text.guides.blocks", "apiglot.workspace.guides.messages"}
+        == set()
+    )
 
 
 def test_a_hand_written_project_loads_no_optional_part(tmp_path):
@@ -62,5 +65,5 @@ def test_guides_in_a_po_file_load_no_optional_part_even_after_a_harvest(tmp_path
 
     loaded = list_loaded_modules(project)
 
-    assert "apiglot.workspace.page_texts" in loaded
+    assert "apiglot.workspace.guides.messages" in loaded
     assert loaded & OPTIONAL == set()

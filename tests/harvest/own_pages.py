@@ -1,6 +1,6 @@
 """A hand-written page as `harvest` reads it."""
 
-from apiglot.harvest.own_pages.texts import split_texts
+from apiglot.harvest.guides.texts import split_texts
 from apiglot.listing.files import split_page
 
 

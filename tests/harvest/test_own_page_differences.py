@@ -1,7 +1,7 @@
 """Whatever only a translated file has keeps it from being called whole."""
 
 import pytest
-from apiglot.harvest.own_pages.differences import describe_mismatch, find_drift, has_displaced_blocks
+from apiglot.harvest.guides.differences import describe_mismatch, find_drift, has_displaced_blocks
 
 from tests.harvest.own_pages import split
 

@@ -1,8 +1,8 @@
 """A checksum proves which original a file translates, but not that its items are in the original's order."""
 
 import pytest
-from apiglot.harvest.own_pages.differences import describe_mismatch, has_displaced_blocks
-from apiglot.harvest.own_pages.order import find_unproven_blocks
+from apiglot.harvest.guides.differences import describe_mismatch, has_displaced_blocks
+from apiglot.harvest.guides.order import find_unproven_blocks
 
 from tests.harvest.own_pages import split
 

@@ -3,7 +3,7 @@
 import lxml.html
 import polib
 from apiglot import Project
-from apiglot.i18n.po.entries import split_page_context
+from apiglot.i18n.po.entries import split_guide_context
 
 from tests.i18n.projects import configure, po_file, run
 from tests.site.projects import write_files
@@ -50,7 +50,7 @@ def translate(project, translations, locale="uk", *, fuzzy=False, comment=""):
 
 def list_entries(project, name):
     entries = [entry for entry in open_catalog(project) if entry.msgctxt]
-    return [entry for entry in entries if split_page_context(entry.msgctxt)[0] == f"page: guides/{name}"]
+    return [entry for entry in entries if split_guide_context(entry.msgctxt)[0] == f"page: guides/{name}"]
 
 
 def find_entry(project, name, msgid):

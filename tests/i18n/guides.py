@@ -2,7 +2,7 @@
 
 import json
 
-from apiglot.i18n.po.entries import split_page_context
+from apiglot.i18n.po.entries import split_guide_context
 from apiglot.i18n.po.files import read_po
 from apiglot.i18n.po.stored_entries import interpret_entry
 from apiglot.listing.translated_pages import compute_checksum
@@ -63,7 +63,7 @@ def write_translation(project, text, name="fees.md", front_matter=""):
 def read_blocks(project, page="guides/fees.md"):
     """Return the Ukrainian entries of a page by msgid."""
     catalog = read_po(po_file(project, "uk", "own_pages").read_bytes(), "", "own_pages")
-    entries = [entry for entry in catalog.entries if split_page_context(entry.msgctxt)[0] == f"page: {page}"]
+    entries = [entry for entry in catalog.entries if split_guide_context(entry.msgctxt)[0] == f"page: {page}"]
     return {entry.msgid: interpret_entry(entry) for entry in entries}
 
 

@@ -1,7 +1,7 @@
 """One guide and its Ukrainian catalogs, in memory."""
 
 from apiglot.i18n.catalogs.folder import Layout
-from apiglot.i18n.extraction.page_texts import SplitPage, create_page_messages, list_text_uses
+from apiglot.i18n.extraction.guides.messages import SplitGuide, create_guide_messages, list_text_uses
 from apiglot.i18n.merging.merge import merge_catalogs
 from apiglot.i18n.translations import Translations
 from apiglot.listing.files import split_page
@@ -14,7 +14,7 @@ DOUBT = "Doubtful: wrong word"
 def extract(markdown):
     content = markdown.encode()
     texts = list_text_uses("a.md", content, *split_page(content))
-    return create_page_messages([SplitPage("docs/en/a.md", texts, ("uk",))])
+    return create_guide_messages([SplitGuide("docs/en/a.md", texts, ("uk",))])
 
 
 def list_shown(catalogs, markdown, drafts=()):

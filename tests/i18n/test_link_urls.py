@@ -1,7 +1,7 @@
 """A translator gives a link another URL."""
 
 import pytest
-from apiglot.commands.translating.draft_tasks import select_tasks
+from apiglot.commands.translating.machine.draft_tasks import select_tasks
 from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.po.entries import Catalog, PoEntry

@@ -10,7 +10,7 @@ import polib
 import pytest
 from apiglot import Project
 from apiglot.commands.publishing.coverage import measure_coverage
-from apiglot.commands.translating.draft_tasks import select_tasks
+from apiglot.commands.translating.machine.draft_tasks import select_tasks
 from apiglot.i18n.extraction.generated_titles import repeats_field_name, repeats_operation_id, repeats_type_name
 
 from tests.sources.build import crd_data

@@ -1,8 +1,8 @@
 """The blocks of a hand-written page."""
 
 import pytest
-from apiglot.text.page_blocks import find_page_blocks, find_page_parts
-from apiglot.text.translated.page_rewriting import rewrite_page
+from apiglot.text.guides.blocks import find_guide_blocks, find_guide_parts
+from apiglot.text.guides.rewriting import rewrite_guide
 
 
 @pytest.mark.parametrize(
@@ -31,7 +31,7 @@ from apiglot.text.translated.page_rewriting import rewrite_page
     ],
 )
 def test_each_block_is_one_message(markdown: str, msgids: list[str]):
-    assert msgids == [block.msgid for block in find_page_blocks(markdown)]
+    assert msgids == [block.msgid for block in find_guide_blocks(markdown)]
 
 
 @pytest.mark.parametrize(
@@ -53,28 +53,28 @@ def test_each_block_is_one_message(markdown: str, msgids: list[str]):
     ],
 )
 def test_code_html_and_directives_are_no_messages(markdown: str):
-    assert [] == find_page_blocks(markdown)
+    assert [] == find_guide_blocks(markdown)
 
 
 def test_a_sample_of_a_sentence_keeps_its_text():
     markdown = "    Wait.\n\n<div>\nWait.\n</div>\n\n# Wait.\n\n!!! note\n"
-    heading, title = find_page_blocks(markdown)
+    heading, title = find_guide_blocks(markdown)
 
-    translated = rewrite_page(markdown, [(heading, "Warte."), (title, "Hinweis")], {heading.start: "wait"})
+    translated = rewrite_guide(markdown, [(heading, "Warte."), (title, "Hinweis")], {heading.start: "wait"})
 
     assert '    Wait.\n\n<div>\nWait.\n</div>\n\n# Warte. { #wait }\n\n!!! note "Hinweis"\n' == translated
 
 
 def test_a_translated_block_keeps_its_comments():
     markdown = "- <!-- md:new --> Send <!-- soon --> the key."
-    (block,) = find_page_blocks(markdown)
+    (block,) = find_guide_blocks(markdown)
 
     assert "Send the key." == block.msgid
-    assert "- <!-- md:new --> Senden. <!-- soon -->" == rewrite_page(markdown, [(block, "Senden.")], {})
+    assert "- <!-- md:new --> Senden. <!-- soon -->" == rewrite_guide(markdown, [(block, "Senden.")], {})
 
 
 def test_a_heading_without_words_is_listed_since_it_takes_an_anchor():
-    parts = find_page_parts("## `fees`\n\n### Fees { .wide }\n")
+    parts = find_guide_parts("## `fees`\n\n### Fees { .wide }\n")
 
     assert ["Fees"] == [block.msgid for block in parts.blocks]
     assert [(2, "`fees`"), (3, "Fees { .wide }")] == [(heading.level, heading.text) for heading in parts.headings]

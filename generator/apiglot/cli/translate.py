@@ -14,7 +14,7 @@ from apiglot.cli.printing import progress_bars
 from apiglot.output import format_count, sanitize_line
 
 if TYPE_CHECKING:
-    from apiglot.commands.translating.drafting import TranslationReport
+    from apiglot.commands.translating.machine.drafting import TranslationReport
     from apiglot.i18n.machine.batches import Task
     from apiglot.project import Project
 
@@ -148,8 +148,8 @@ def _create_progress_log(run: Run) -> Callable[[str, int, int], None]:
 
 
 def _print_results(run: Run, project: Project, finished: list[tuple[TranslationReport, int]], form: str) -> None:
-    from apiglot.commands.translating.draft_summary import format_draft_summary
-    from apiglot.commands.translating.draft_tasks import count_conditional_texts, count_deleted_drafts
+    from apiglot.commands.translating.machine.draft_summary import format_draft_summary
+    from apiglot.commands.translating.machine.draft_tasks import count_conditional_texts, count_deleted_drafts
 
     reports = [report for report, _ in finished]
     if reports and form == "markdown":

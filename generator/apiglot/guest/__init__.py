@@ -5,7 +5,7 @@ Independent of the site generator:
     reference.py    loads the API, and reloads it when an input changes
     renderer.py     renders an excerpt through the templates and conversion.py; links.py adapts its ids and links
     extension.py    inserts the result into a Markdown document, with embedding.py
-    guides.py       translates the host's guides; guide_processors.py calls it from the extension
+    guides/         translates the host's guides
     stubs.py        one-line pages for a whole reference; assets.py has their styles and scripts
     split_kinds.py  keeps the former URL of a kind that has subpages
 

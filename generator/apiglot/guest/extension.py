@@ -21,7 +21,7 @@ from markdown.treeprocessors import Treeprocessor
 
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.guest.embedding import Embedder
-from apiglot.guest.guide_processors import TranslateGuide
+from apiglot.guest.guides.processors import TranslateGuide
 from apiglot.guest.hosts import OWN_HEADING, HostPage, find_host_page
 from apiglot.guest.reference import GuestReference, load_reference
 from apiglot.guest.renderer import Fragment

@@ -29,7 +29,7 @@ from apiglot.fragments.theme_strings import API_REFERENCE
 from apiglot.fragments.tree import move_tree_types_to_files
 from apiglot.guest.assets import ASSETS, SCRIPT, STYLES, read_assets
 from apiglot.guest.extension import ApiglotExtension
-from apiglot.guest.guides import HEADING_IDS, HostBuild, HostGuides, TranslatedGuide
+from apiglot.guest.guides.translator import HEADING_IDS, HostBuild, HostGuides, TranslatedGuide
 from apiglot.guest.hosts import (
     create_page_file,
     exclude_controls_from_search,

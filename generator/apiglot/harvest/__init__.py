@@ -9,7 +9,7 @@ dividing.py    gives places their own message if their translations differ, as r
 outcomes.py    checks the results; storing.py adds them to the catalogs, and report.py summarizes them
 leftovers.py   the text that no catalog took, for the archive; document_leftovers.py does the same for documents
 record.py      lists the harvested pages, which an export may replace
-own_pages/     pairs the translated files of a site's own pages with their originals
+guides/        pairs the translated files of guides with their originals
 generators/    reads the pages of other generators, for `apiglot adopt`
 
 To harvest is to import existing translations. A block is a paragraph, list item, cell or enum value, and has one

@@ -54,5 +54,5 @@ CATALOG_HEADING = NP_("translation status", "Guides and other pages")
 CATALOG_INTRODUCTION = NP_(
     "translation status", "These pages are translated in a PO file, and are counted separately from the reference."
 )
-WITH_CATALOG_PAGES = (CATALOG_HEADING, CATALOG_INTRODUCTION)
+WITH_GUIDES = (CATALOG_HEADING, CATALOG_INTRODUCTION)
 """The further labels of the status page with `translations.pages`."""

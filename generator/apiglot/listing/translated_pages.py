@@ -28,7 +28,7 @@ TranslationState = Literal["untranslated", "behind", "unknown", "current"]
 """`unknown` is the state of a translation that records no checksum."""
 
 
-class PageTranslation(Record, frozen=True, kw_only=True):
+class GuideState(Record, frozen=True, kw_only=True):
     """A page of the source language, and how far one language has translated it."""
 
     src_uri: str
@@ -90,7 +90,7 @@ def list_translated_locales(config: ConfigFile) -> list[str]:
     return [code for code in config.locale_codes if code not in {config.source_locale, PSEUDO_LOCALE}]
 
 
-def select_catalog_pages(config: ConfigFile, src_uris: Iterable[str]) -> set[str]:
+def select_guides(config: ConfigFile, src_uris: Iterable[str]) -> set[str]:
     """Return the pages that `translations.pages` names. A language that borrows one translates it in a PO file."""
     return match_pages(config.translations.pages, src_uris)
 
@@ -121,7 +121,7 @@ def list_written_pages(folder: Folder) -> dict[str, bytes]:
 
 def compare_translations(
     root: Path, config: ConfigFile, open_folder: Callable[[str], Folder]
-) -> dict[str, list[PageTranslation]]:
+) -> dict[str, list[GuideState]]:
     """Return the state of each published original, by locale. Only `page_fallback` has untranslated pages.
 
     A symbolic link to the original needs no translator, and neither does an original that is a starter.
@@ -131,7 +131,7 @@ def compare_translations(
         config: Its settings.
         open_folder: Returns the folder of a locale.
     """
-    translations: dict[str, list[PageTranslation]] = {locale: [] for locale in list_translated_locales(config)}
+    translations: dict[str, list[GuideState]] = {locale: [] for locale in list_translated_locales(config)}
     if not translations:
         return translations
     docs = root / config.paths.docs
@@ -141,7 +141,7 @@ def compare_translations(
     for locale, pages in translations.items():
         own = open_folder(locale)
         borrowed = list_locale_files(own, source if find_lender(config, locale) else None).borrowed
-        borrowed -= select_catalog_pages(config, borrowed)  # Nobody is asked to write a file for these.
+        borrowed -= select_guides(config, borrowed)  # Nobody is asked to write a file for these.
         for src_uri, checksum in checksums.items():
             own_uri = find_counterpart(src_uri, own)
             is_link = realpath(docs / locale / own_uri) == realpath(docs / config.source_locale / src_uri)
@@ -155,7 +155,7 @@ def compare_translations(
                 if not (config.page_fallback and can_borrow_home_page(own, source, config.source_locale)):
                     continue
                 state = "untranslated"
-            pages.append(PageTranslation(src_uri=src_uri, state=state, checksum=checksum, own_uri=own_uri))
+            pages.append(GuideState(src_uri=src_uri, state=state, checksum=checksum, own_uri=own_uri))
     return translations
 
 

@@ -10,7 +10,7 @@
     plurals.py      English plurals, for the other packages
     literals.py     where code spans, URLs and fenced blocks are, for the other packages
     origins.py      strings that know their position in a source
-    page_blocks.py  the blocks of a hand-written page; page_msgids.py gives each its msgid
+    guides/         the blocks of a guide, and how translations are written into them
     translated/     reads a translation, and puts it into a description
     inference.py    the status that the prose states, such as a deprecation; defaults.py finds a stated default
 

@@ -19,11 +19,11 @@ def build_document(project: ProjectState, locale: str) -> Document:
     current = create_locale(project, locale)
     documents = _documents.setdefault(project, {})
     cached = documents.get(locale)
-    own_pages = project.find_own_pages(locale)
-    has_same_pages = cached and cached.outline is project.outline and cached.own_pages == own_pages
+    linked_pages = project.find_linked_pages(locale)
+    has_same_pages = cached and cached.outline is project.outline and cached.linked_pages == linked_pages
     if cached and has_same_pages and cached.locale.translations.same_as(current.translations):
         return cached
-    documents[locale] = localize(project.outline, current, own_pages)
+    documents[locale] = localize(project.outline, current, linked_pages)
     return documents[locale]
 
 

@@ -21,7 +21,7 @@ from apiglot.i18n.extraction.texts import TextPath
 from apiglot.i18n.po.entries import NAV_TITLE, MessageKey
 from apiglot.listing.settings import UNKNOWN, SiteSettings
 from apiglot.workspace.decoding import decode_utf8
-from apiglot.workspace.page_files import HostPageFiles
+from apiglot.workspace.guides.files import HostGuideFiles
 from apiglot.workspace.site_settings import SHARED_FILE, read_site_settings
 
 _GETTEXT_CALL = re.compile(rb"(?:\b_|gettext)\s*\(|\{%[-+]?\s*trans\b")
@@ -57,7 +57,7 @@ class SiteTextReader:
 
     def read_host_nav(self, config: ConfigFile, locales: Iterable[str]) -> list[Message]:
         """Return the titles in the `nav` of the site that embeds the project."""
-        settings = HostPageFiles(self._root, config).settings
+        settings = HostGuideFiles(self._root, config).settings
         # Zensical reads `nav` before it runs the Markdown extension, so only the plugin can show these translations.
         if "nav" not in settings.values or "apiglot" not in settings.index_entries("plugins"):
             return []

@@ -1,10 +1,10 @@
 """The texts that follow a move from one hand-written page to another."""
 
 import pytest
-from apiglot.i18n.extraction.page_texts import SplitPage, create_page_messages, list_text_uses
-from apiglot.i18n.merging.moved_pages import find_moves
+from apiglot.i18n.extraction.guides.messages import SplitGuide, create_guide_messages, list_text_uses
+from apiglot.i18n.merging.guides.moved_texts import find_moves
 from apiglot.i18n.merging.predecessors import find_predecessors
-from apiglot.i18n.po.entries import Catalog, PoEntry, is_page_text
+from apiglot.i18n.po.entries import Catalog, PoEntry, is_guide_text
 
 CALL = "Call us for help."
 
@@ -13,8 +13,8 @@ def extract(pages: dict[str, list[str]]):
     split = []
     for name, blocks in pages.items():
         markdown = "\n\n".join(blocks)
-        split.append(SplitPage(name, list_text_uses(name, markdown.encode(), markdown, {}), ("uk",)))
-    return create_page_messages(split)
+        split.append(SplitGuide(name, list_text_uses(name, markdown.encode(), markdown, {}), ("uk",)))
+    return create_guide_messages(split)
 
 
 @pytest.mark.parametrize(
@@ -46,7 +46,7 @@ def test_a_short_text_moves_only_with_its_page_or_its_sentence(before, now, move
 
 @pytest.mark.parametrize("context", ["page", "page: size"])
 def test_an_owners_context_is_not_that_of_a_page(context: str):
-    assert not is_page_text((context, "The number."))
+    assert not is_guide_text((context, "The number."))
 
 
 def test_a_sentence_moves_although_its_relative_link_changes():

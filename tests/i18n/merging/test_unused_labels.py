@@ -7,7 +7,7 @@ import subprocess
 import pytest
 from apiglot import Project
 from apiglot.bundled import bundled_path
-from apiglot.commands.translating.draft_tasks import select_tasks
+from apiglot.commands.translating.machine.draft_tasks import select_tasks
 from apiglot.i18n.migrations.ui_strings import load_rewordings
 from apiglot.i18n.po.entries import UNUSED_LABEL, PoEntry
 from apiglot.i18n.po.files import format_po, read_po

@@ -5,7 +5,7 @@ import shutil
 
 import pytest
 from apiglot import Project
-from apiglot.commands.translating.sentence_search import SearchableText, find_passages
+from apiglot.commands.translating.selecting.sentence_search import SearchableText, find_passages
 from apiglot.i18n.review.built_in_review import make_copy
 
 from tests.i18n.projects import edit_entry, make_project, read_entries, render_page, run, write_crd

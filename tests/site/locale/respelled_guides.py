@@ -6,7 +6,7 @@ Nothing here uses Apiglot's own rules for what is prose, so a block that it miss
 import random
 import re
 
-from apiglot.text.page_msgids import is_name
+from apiglot.text.guides.msgids import is_name
 
 from tests.i18n.catalog_guides import open_catalog
 

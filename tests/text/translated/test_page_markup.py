@@ -1,7 +1,7 @@
 """The reason for which a page refuses a translation. site/locale/test_translated_markup.py has the pages."""
 
 import pytest
-from apiglot.text.translated.page_markup import find_markup_difference
+from apiglot.text.guides.markup import find_markup_difference
 
 
 @pytest.mark.parametrize(

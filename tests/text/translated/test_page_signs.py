@@ -1,13 +1,13 @@
 """The Markdown of a translation, as a plugin gets it. site/locale/test_translated_markup.py has the pages."""
 
 import pytest
-from apiglot.text.page_blocks import find_page_blocks
-from apiglot.text.translated.page_markup import find_markup_difference
-from apiglot.text.translated.page_rewriting import format_translation
+from apiglot.text.guides.blocks import find_guide_blocks
+from apiglot.text.guides.markup import find_markup_difference
+from apiglot.text.guides.rewriting import format_translation
 
 
 def format_last_block(page: str, translation: str) -> str:
-    block = find_page_blocks(page)[-1]
+    block = find_guide_blocks(page)[-1]
     assert "" == find_markup_difference(translation, block.msgid)
     return format_translation(translation, block, page)
 

@@ -3,7 +3,7 @@
 from apiglot.commands.checking.settings import apply_check_settings
 from apiglot.diagnostics.finding import Finding
 from apiglot.i18n.extraction.texts import ARCHIVE
-from apiglot.i18n.po.entries import is_page_text
+from apiglot.i18n.po.entries import is_guide_text
 from apiglot.workspace.state import ProjectState
 
 
@@ -11,14 +11,14 @@ def list_rejected_translations(project: ProjectState, locale: str) -> list[str]:
     """Return a line for each error in a published translation, with the ignores and levels of the settings.
 
     The drafts that `publish_drafts` shows are not among them, because pages omit a draft that has an error.
-    Nor are the blocks of hand-written pages, for the same reason; see page_translations.py.
+    Nor are the blocks of hand-written pages, for the same reason; see guides/refusals.py.
     """
     stored = project.languages.catalogs.of(locale) if locale in project.languages.targets else ()
     catalogs = [catalog for catalog in stored if catalog.domain != ARCHIVE]
     published = [(catalog.where, entry) for catalog in catalogs for entry in catalog.entries if entry.is_published]
     if not published:
         return []
-    from apiglot.i18n.checks.page_refusals import (  # noqa: PLC0415 - slow to load
+    from apiglot.i18n.checks.guide_refusals import (  # noqa: PLC0415 - slow to load
         HARMLESS_ERRORS,
         list_raised_text_checks,
         narrow_to_errors,
@@ -27,7 +27,7 @@ def list_rejected_translations(project: ProjectState, locale: str) -> list[str]:
 
     raised = list_raised_text_checks(project.config)
     # The context is slow to collect, and a language may have translated only its guides.
-    if not needs_every_check(raised) and all(is_page_text(entry.key) for _, entry in published):
+    if not needs_every_check(raised) and all(is_guide_text(entry.key) for _, entry in published):
         return []
     from apiglot.i18n.checks.locale import check_selected_translations  # noqa: PLC0415
 
@@ -38,8 +38,8 @@ def list_rejected_translations(project: ProjectState, locale: str) -> list[str]:
         if entry.key not in context.paths:
             continue
         # A page checks one block at a time, so it misses a raised check that needs the API or other translations.
-        if is_page_text(entry.key) and (
-            context.errors_only or project.languages.page_checks(locale).find_refusal(entry)
+        if is_guide_text(entry.key) and (
+            context.errors_only or project.languages.guide_checks(locale).find_refusal(entry)
         ):
             continue
         places.add((where, entry.lineno))

@@ -7,8 +7,8 @@ from apiglot.changes.reports.content import Cost, MessageImpact, TranslationImpa
 from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.languages.prose import count_words
+from apiglot.i18n.merging.guides.moved_texts import find_moves
 from apiglot.i18n.merging.merge import merge_catalogs
-from apiglot.i18n.merging.moved_pages import find_moves
 from apiglot.i18n.po.entries import Catalog, MessageKey
 
 _MAX_LISTED_MESSAGES = 20

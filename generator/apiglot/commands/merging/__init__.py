@@ -2,7 +2,7 @@
 
     planning.py         the entry point: sorts the conflicts by who wrote the file
     catalogs.py         merges PO and POT files by entry; displaced_entries.py follows an entry that left its file
-    accepted_copies.py  takes back the copies of a text that the other side has corrected
+    unlinked_copies.py  takes back the copies of a text that the other side has corrected
     archives.py         merges two archives that both gained one message
     catalog_sides.py    reads the versions of a catalog; moved_blocks.py gives a moved paragraph one key in all
     glossaries.py       unites the terms that each side put into an empty glossary

@@ -6,9 +6,9 @@ from typing import NamedTuple
 from apiglot.commands.merging.moved_blocks import follow_branch_moves
 from apiglot.errors import CatalogError
 from apiglot.files.conflicts import Conflict, split_sides
-from apiglot.i18n.extraction.texts import OWN_PAGES
-from apiglot.i18n.migrations.page_keys import migrate_page_texts
-from apiglot.i18n.po.entries import Catalog, PoEntry, split_page_context
+from apiglot.i18n.extraction.texts import GUIDES_DOMAIN
+from apiglot.i18n.migrations.guide_keys import migrate_guide_texts
+from apiglot.i18n.po.entries import Catalog, PoEntry, split_guide_context
 from apiglot.i18n.po.files import read_po_with_duplicates
 from apiglot.i18n.po.formats import require_known_format
 from apiglot.i18n.po.three_way import join_duplicate_entries
@@ -46,7 +46,7 @@ def read_sides(conflict: Conflict, empty: Catalog, interpret: Interpreter, archi
                 raise CatalogError(message, where=conflict.path) from None
             # Both sides have repaired the file, so every entry counts as new.
             versions.append(empty)
-    if empty.domain == OWN_PAGES:
+    if empty.domain == GUIDES_DOMAIN:
         return align_pages(versions, archived)
     return _join_duplicates(versions)
 
@@ -64,13 +64,13 @@ def align_pages(versions: Sequence[Catalog], elsewhere: Sequence[PoEntry]) -> Si
 
 def _has_places(version: Catalog) -> bool:
     """Return whether a version has a short text with its place, which format 11 did not record."""
-    return any(split_page_context(entry.msgctxt)[1] for entry in version.entries)
+    return any(split_guide_context(entry.msgctxt)[1] for entry in version.entries)
 
 
 def _migrate_like(side: Catalog, versions: Sequence[Catalog], elsewhere: Sequence[PoEntry]) -> list[Catalog]:
     """Give the entries of format 11 the keys that they have on one side, which may have upgraded Apiglot."""
     other_keys = [entry.key for entry in elsewhere]
-    return [migrate_page_texts([version], side.by_key, other_keys)[0] for version in versions]
+    return [migrate_guide_texts([version], side.by_key, other_keys)[0] for version in versions]
 
 
 def _join_duplicates(versions: Sequence[Catalog]) -> Sides:

@@ -15,17 +15,17 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.commands.merging.accepted_copies import take_back_unlinked_copies
 from apiglot.commands.merging.archives import merge_archives
 from apiglot.commands.merging.catalog_sides import Sides, align_pages, read_sides
 from apiglot.commands.merging.displaced_entries import Rivals, update_displaced_entries
+from apiglot.commands.merging.unlinked_copies import take_back_unlinked_copies
 from apiglot.errors import CatalogError, DuplicateMessageError
 from apiglot.files.conflicts import Conflict, judge_edits
 from apiglot.files.ownership.signatures import is_signed_catalog
 from apiglot.files.plan import read_files, read_tree, relative_path
 from apiglot.i18n.catalogs.folder import Catalogs, Layout, restore_authors
 from apiglot.i18n.catalogs.round_trips import restore_review_states
-from apiglot.i18n.extraction.texts import ARCHIVE, OWN_PAGES
+from apiglot.i18n.extraction.texts import ARCHIVE, GUIDES_DOMAIN
 from apiglot.i18n.merging.last_edits import FROM_ONE_BRANCH, is_reached_by_two_edits
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import format_entry, format_po, read_po, read_po_with_duplicates
@@ -205,7 +205,7 @@ class _LocaleMerge:
     def _merge_archive_again(self, first: Conflict, sides_by_path: dict[str, Sides]) -> None:
         """Merge a conflicted archive with the help of the other files, which could not be read without it."""
         if first.path == self._archive_path and first.marker_line:
-            pages = self._catalogs.get(self._layout.po_path(self._locale, OWN_PAGES))
+            pages = self._catalogs.get(self._layout.po_path(self._locale, GUIDES_DOMAIN))
             sides_by_path[first.path] = align_pages(sides_by_path[first.path], pages.entries if pages else ())
             bases = [sides.base for path, sides in sides_by_path.items() if path != first.path]
             self._catalogs[first.path] = merge_archives(sides_by_path[first.path], bases)

@@ -15,10 +15,10 @@ from msgspec.structs import replace
 
 from apiglot.i18n.merging.accepted_copies import is_corrected
 from apiglot.i18n.merging.cosmetic import carry_translation, fold_wording
-from apiglot.i18n.merging.moved_pages import find_moves
-from apiglot.i18n.merging.moves import Moves
+from apiglot.i18n.merging.guides.moved_texts import find_moves
+from apiglot.i18n.merging.guides.moves import Moves
 from apiglot.i18n.merging.prefilled import has_own_text
-from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry, is_page_text, split_page_context
+from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry, is_guide_text, split_guide_context
 from apiglot.i18n.po.three_way import describe_work
 
 
@@ -44,9 +44,9 @@ class _Branch:
         self._base = base
         self._visible = find_moves(base.entries, branch.entries)
         """The moves that the English alone shows."""
-        self._stored = {entry.key: entry for entry in (*elsewhere, *branch.by_key.values()) if is_page_text(entry.key)}
+        self._stored = {entry.key: entry for entry in (*elsewhere, *branch.by_key.values()) if is_guide_text(entry.key)}
         self._stored_by_wording = _index_by_wording(self._stored.values())
-        translated = [entry for entry in base.by_key.values() if is_page_text(entry.key) and has_own_text(entry)]
+        translated = [entry for entry in base.by_key.values() if is_guide_text(entry.key) and has_own_text(entry)]
         self._departed = [entry for entry in translated if entry.key not in branch.by_key]
         self._origins: defaultdict[tuple[str, str], list[PoEntry]] = defaultdict(list)
         """The entries of the base, by a page that may have them now and by their wording."""
@@ -91,7 +91,7 @@ class _Branch:
             correction = other_side.by_key.get(entry.key)
             if correction is None or not (entry.is_published and is_corrected(correction, entry)):
                 continue
-            if self._is_archived(entry) or split_page_context(entry.msgctxt)[0] in moves.pages:
+            if self._is_archived(entry) or split_guide_context(entry.msgctxt)[0] in moves.pages:
                 continue  # It has not left its page.
             for heir in self._list_heirs(entry):
                 if heir.key != moves.follow(entry.key):
@@ -104,14 +104,14 @@ class _Branch:
     def _find_page(self, entry: PoEntry) -> str:
         """Return the page of an entry after the visible moves. One that is stored under its own key has not moved."""
         context, _ = entry.key if self._is_archived(entry) else self._visible.follow(entry.key)
-        return split_page_context(context)[0]
+        return split_guide_context(context)[0]
 
     def _list_heirs(self, entry: PoEntry) -> list[PoEntry]:
         """Return the stored entries with an entry's translation, unless they can have it from another of the base."""
         wording = fold_wording(entry.msgid)
         heirs = []
         for heir in self._stored_by_wording.get(wording, ()):
-            origins = self._origins.get((split_page_context(heir.msgctxt)[0], wording), ())
+            origins = self._origins.get((split_guide_context(heir.msgctxt)[0], wording), ())
             has_other_origin = any(origin is not entry and _has_taken_over(heir, origin) for origin in origins)
             if _has_taken_over(heir, entry) and not has_other_origin:
                 heirs.append(heir)

@@ -152,7 +152,7 @@ def _list_status_labels(project: ProjectState) -> Iterator[MessageKey]:
         if project.config.page_fallback:
             yield from copy_labels.ON_STATUS_PAGE
         if project.config.translations.pages:
-            yield from copy_labels.WITH_CATALOG_PAGES
+            yield from copy_labels.WITH_GUIDES
 
 
 def _lists_reworded_texts(project: ProjectState) -> bool:

@@ -12,7 +12,7 @@ from apiglot.commands.publishing.coverage import plan_progress
 from apiglot.commands.publishing.generating import create_writer, plan_docs
 from apiglot.commands.publishing.missing_cel import keep_committed_examples
 from apiglot.config import FILE_NAME
-from apiglot.document.own_pages import OwnPages
+from apiglot.document.linked_pages import LinkedPages
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.errors import ConfigError
 from apiglot.files.locking import lock_project, write_project
@@ -97,7 +97,7 @@ class Regeneration:
         self._templates: tuple[Mapping[str, bytes], ...] | None = None
         """The template files for which `_pages` was created. None if it must be created anew."""
         self._pages: dict[str, _LocalePages] = {}
-        self._own_pages: list[OwnPages] = []
+        self._linked_pages: list[LinkedPages] = []
         """The linked pages of each locale for which `_pages` was created."""
         self._statistics_are_stale = False
         self._counted_page_texts: tuple[Message, ...] = ()
@@ -134,10 +134,10 @@ class Regeneration:
 
     def has_outdated_links(self) -> bool:
         """Return whether a page that a description links to, or its translation, was added or removed."""
-        return self._templates is not None and self._find_own_pages() != self._own_pages
+        return self._templates is not None and self._find_linked_pages() != self._linked_pages
 
-    def _find_own_pages(self) -> list[OwnPages]:
-        return [self._project.find_own_pages(locale) for locale in self._locales]
+    def _find_linked_pages(self) -> list[LinkedPages]:
+        return [self._project.find_linked_pages(locale) for locale in self._locales]
 
     def get_indexes(self, locale: str) -> Indexes:
         """Return the indexes of a locale's pages as they were last generated."""
@@ -146,14 +146,14 @@ class Regeneration:
     def settle(self) -> bool:
         """Update the translation statistics, and return whether they changed."""
         # A hand-written page can change without a run of `__call__`.
-        page_texts = read_published_texts(self._project)
-        if not self._statistics_are_stale and page_texts == self._counted_page_texts:
+        guide_messages = read_published_texts(self._project)
+        if not self._statistics_are_stale and guide_messages == self._counted_page_texts:
             return False
         with write_project(self._project.root, _LOCK_TIMEOUT):
             plan = plan_progress(self._project)
             apply_plan(plan, self._project.root)
         self._statistics_are_stale = False
-        self._counted_page_texts = page_texts
+        self._counted_page_texts = guide_messages
         return bool(plan)
 
     @property
@@ -189,10 +189,10 @@ class Regeneration:
             self._outline_inputs = inputs
             self._templates = None
         templates = tuple(map(read_tree, self._project.template_folders))
-        own_pages = self._find_own_pages()
-        if self._templates is None or templates != self._templates or own_pages != self._own_pages:
+        linked_pages = self._find_linked_pages()
+        if self._templates is None or templates != self._templates or linked_pages != self._linked_pages:
             self._templates = templates
-            self._own_pages = own_pages
+            self._linked_pages = linked_pages
             self._pages = {locale: _LocalePages(self._project, locale) for locale in self._locales}
             self._project.languages = ProjectLanguages(self._project)
         self._project.languages.reload_catalogs()

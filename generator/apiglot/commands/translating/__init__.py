@@ -1,12 +1,10 @@
 """The commands that work on catalogs: `update`, `harvest`, `translate` and `stats`.
 
-updating.py      `update`; reviewing.py does `--review` and `--accept`, with the *selectors.py and sentence_search.py
+updating.py      `update`; reviewing.py does `--review` and `--accept`, with selecting/
 restoring.py     `--accept` after a harmless rewording; quoted_changes.py finds the changes that its values leave out
 catalog_merge.py the merge and the plan of the PO files, which `update`, `harvest` and `translate` share
-harvesting.py    `harvest`; translated_documents.py and edited_documents.py take OpenAPI documents and CRDs
-own_pages.py     `harvest` of the translated files of a site's own pages, which own_page_files.py finds
-separating.py    plans the message contexts that a harvest adds
-drafting.py      `translate`, with the draft_*.py modules
+harvesting/      `harvest`
+machine/         `translate`
 prioritizing.py  `stats`: coverage and the order of work; backlog.py counts the work that an import leaves
 translated_pages.py  counts the hand-written pages that are left to translate
 mixed_entries.py, lost_drafts.py  find what a merge or an export did to the catalogs, with catalog_history.py

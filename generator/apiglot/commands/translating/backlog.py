@@ -10,7 +10,7 @@ from apiglot.i18n.review.coverage import measure_messages
 from apiglot.i18n.translations import Translations
 from apiglot.output import format_count, format_file_counts
 from apiglot.record import Record
-from apiglot.workspace.coverage import measure_pages
+from apiglot.workspace.coverage import measure_locale_guides
 from apiglot.workspace.state import ProjectState
 
 
@@ -82,7 +82,7 @@ def _collect_backlog(
         else:
             counts["uncounted_drafts" if job == "drafts" else "uncounted"] += 1
     outdated_first = sorted(counted_files.most_common(), key=lambda item: item[0] not in files_by_job["outdated"])
-    own_pages = measure_pages(project, locale, project.languages.page_texts)
+    own_pages = measure_locale_guides(project, locale, project.languages.guide_messages)
     return Backlog(
         locale=locale,
         percent=measure_messages(shown, translations).percent,

@@ -15,14 +15,14 @@ from msgspec.structs import replace
 
 from apiglot.commands.translating.quoted_changes import describe_unquoted
 from apiglot.commands.translating.reviewing import iter_live_entries
-from apiglot.commands.translating.selectors import Selection
+from apiglot.commands.translating.selecting.selectors import Selection
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.accepted_copies import AcceptedCopies, make_link
 from apiglot.i18n.merging.archive import add_to_archive
 from apiglot.i18n.merging.cosmetic import normalize_wording
 from apiglot.i18n.merging.last_edits import read_replaced_texts
 from apiglot.i18n.merging.merge import Merged
-from apiglot.i18n.po.entries import Catalog, PoEntry, is_page_text
+from apiglot.i18n.po.entries import Catalog, PoEntry, is_guide_text
 from apiglot.i18n.review.drafts import HeldDrafts, Originals
 
 _ASK_A_READER = "someone who reads the language must check the msgstr and remove the fuzzy flag"
@@ -48,7 +48,7 @@ def find_corrected(catalogs: Iterable[Catalog], selection: Selection) -> tuple[S
             if original := originals.get((catalog.locale, entry.previous, entry.forms)):
                 published[message] = original
     distinct_keys = {key for _, key in outdated}
-    if len(distinct_keys) != 1 and not (len(edits) == 1 and all(map(is_page_text, distinct_keys))):
+    if len(distinct_keys) != 1 and not (len(edits) == 1 and all(map(is_guide_text, distinct_keys))):
         return set(), {}
     return outdated, published
 

@@ -19,8 +19,8 @@ from msgspec.structs import replace
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
 from apiglot.document.fields.details import build_details
+from apiglot.document.linked_pages import MAY_HAVE_RELATIVE_LINK
 from apiglot.document.nodes import Details, Entry, Page, Partial
-from apiglot.document.own_pages import MAY_HAVE_RELATIVE_LINK
 from apiglot.document.rest.operations import RestSections
 from apiglot.document.structure.shared_parameters import find_common_keys
 from apiglot.document.structure.sitemap import SiteMap

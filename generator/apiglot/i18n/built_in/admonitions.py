@@ -9,7 +9,7 @@ import msgspec
 
 from apiglot.bundled import bundled_path
 from apiglot.i18n.languages.locale_matching import find_closest_locale
-from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey
+from apiglot.i18n.po.entries import ALL_GUIDES, MessageKey
 
 
 def load_admonition_titles(locale: str) -> dict[MessageKey, str]:
@@ -18,7 +18,7 @@ def load_admonition_titles(locale: str) -> dict[MessageKey, str]:
     closest = find_closest_locale(locale, sorted(titles["Note"]))
     if not closest:
         return {}
-    return {(PAGE_TEXT, msgid): translations[closest] for msgid, translations in titles.items()}
+    return {(ALL_GUIDES, msgid): translations[closest] for msgid, translations in titles.items()}
 
 
 @cache

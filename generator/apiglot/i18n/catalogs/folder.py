@@ -14,11 +14,11 @@ from apiglot.files.plan import is_leftover
 from apiglot.i18n.catalogs.model_written import MODEL_WRITTEN_FILE, read_model_written, restore_model_written
 from apiglot.i18n.catalogs.own_catalogs import CatalogFile, FindKeys, find_copies, select_own_files
 from apiglot.i18n.catalogs.round_trips import interpret_catalogs, is_rebuilt_by_tool
+from apiglot.i18n.extraction.guides.places import is_sentence
 from apiglot.i18n.extraction.messages import PLACEHOLDER_FLAG, Message
-from apiglot.i18n.extraction.page_places import is_sentence
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.glossary.terms import Glossary, parse_glossary
-from apiglot.i18n.po.entries import Catalog, Header, PoEntry, is_page_text
+from apiglot.i18n.po.entries import Catalog, Header, PoEntry, is_guide_text
 from apiglot.i18n.po.headers import make_header, merge_header
 from apiglot.i18n.po.stored_entries import interpret_notes
 from apiglot.model.storage.oversized import read_project_file
@@ -35,8 +35,8 @@ def message_flags(message: Message) -> tuple[str, ...]:
 
 
 def _list_stored_references(message: Message) -> tuple[str, ...]:
-    """Return a message's paths. For a text of a page, return only the files; see extraction/page_places.py."""
-    if not is_page_text(message.key):
+    """Return a message's paths. For a text of a page, return only the files; see extraction/guides/places.py."""
+    if not is_guide_text(message.key):
         return message.references
     files = tuple(quote(path.owner) for path in message.paths)
     # A sentence has a line for each use, which shows when one of them was reworded. A cell's would cause conflicts.

@@ -18,7 +18,7 @@ from pathlib import PurePosixPath
 from apiglot.errors import CatalogError, explain_capital_suffix
 from apiglot.files.journal import is_catalog_copy
 from apiglot.files.ownership.signatures import is_signed_catalog
-from apiglot.i18n.extraction.texts import ARCHIVE, COMMON, CORE, OWN_PAGES, UI
+from apiglot.i18n.extraction.texts import ARCHIVE, COMMON, CORE, GUIDES_DOMAIN, UI
 from apiglot.i18n.po.entries import Catalog, MessageKey
 from apiglot.i18n.po.files import read_po
 from apiglot.i18n.po.formats import read_format, require_known_format
@@ -155,7 +155,7 @@ def find_copies(files: Sequence[CatalogFile], find_keys: FindKeys) -> list[Catal
 
 def _find_known_domains(files: Sequence[CatalogFile], find_keys: FindKeys) -> set[str]:
     """Return the domains that are recognized by their name, by the references of a PO file, or by current messages."""
-    domains = {UI, COMMON, CORE, ARCHIVE, OWN_PAGES}
+    domains = {UI, COMMON, CORE, ARCHIVE, GUIDES_DOMAIN}
     for file in files:
         if file.domain in domains:
             continue

@@ -16,7 +16,7 @@ from apiglot.i18n.checks.hits import Hit, hit
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.extraction.texts import parse_reference
 from apiglot.i18n.languages.grammar import PLACEHOLDER
-from apiglot.i18n.po.entries import is_page_text
+from apiglot.i18n.po.entries import is_guide_text
 from apiglot.text.inline import Span
 from apiglot.text.literals import is_url
 from apiglot.text.plurals import list_plurals, list_singulars
@@ -73,7 +73,7 @@ def _excuse_field_names(
 ) -> tuple[list[str], list[str]]:
     """Return the missing and the added code spans, without the field names that a translator may add or leave out."""
     fields = context.names.fields
-    if is_page_text(pair.key):
+    if is_guide_text(pair.key):
         # A guide refuses a translation without knowing the API's names, and `check` must agree with it.
         respelled = [code for code in added if _find_word(code.lower(), pair.source.prose.lower())]
     else:

@@ -14,7 +14,7 @@ from apiglot.i18n.extraction.texts import parse_reference
 from apiglot.i18n.glossary.kind_names import KindNames
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.languages.source_language import SourceLanguage
-from apiglot.i18n.po.entries import MessageKey, PoEntry, is_page_text, is_site_text
+from apiglot.i18n.po.entries import MessageKey, PoEntry, is_guide_text, is_site_text
 from apiglot.record import Record
 
 
@@ -29,7 +29,7 @@ class CheckContext(Record, frozen=True, kw_only=True, dict=True):
     """(locale, glossary) for the project's other locales."""
     paths: Mapping[MessageKey, tuple[str, ...]] = msgspec.field(default_factory=dict)
     """Every path of each message, the defining one first."""
-    page_lines: Mapping[MessageKey, int] = msgspec.field(default_factory=dict)
+    guide_lines: Mapping[MessageKey, int] = msgspec.field(default_factory=dict)
     """The line of each block of a hand-written page, if it is known."""
     schemas: Mapping[MessageKey, FieldSchema] = msgspec.field(default_factory=dict)
     """The values and the default of the field that a message describes, if it has any."""
@@ -57,7 +57,7 @@ class CheckContext(Record, frozen=True, kw_only=True, dict=True):
 
     def find_source_locale(self, entry: PoEntry) -> str:
         """Return the language that an entry's msgid was written in."""
-        if self.source.is_english or is_site_text(entry.key) or is_page_text(entry.key):
+        if self.source.is_english or is_site_text(entry.key) or is_guide_text(entry.key):
             return self.source.locale
         if self.source.is_native(self.locale, self.source.of_label(entry.msgid)):
             # The locale needs no such label, so this is a text of the API with the same spelling.
@@ -87,10 +87,10 @@ class CheckContext(Record, frozen=True, kw_only=True, dict=True):
 
     def find_page(self, key: MessageKey) -> str:
         """Return the hand-written page that defines a message, such as `docs/en/fees.md`, or an empty string."""
-        return parse_reference(self.path(key)).owner if is_page_text(key) else ""
+        return parse_reference(self.path(key)).owner if is_guide_text(key) else ""
 
     def describe_place(self, key: MessageKey) -> str:
         """Return the `path` of a message for a finding: `docs/en/fees.md:12` for a block of a hand-written page."""
-        if key in self.page_lines:
-            return f"{self.find_page(key)}:{self.page_lines[key]}"
+        if key in self.guide_lines:
+            return f"{self.find_page(key)}:{self.guide_lines[key]}"
         return self.find_page(key) or self.path(key)

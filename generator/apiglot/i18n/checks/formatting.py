@@ -13,7 +13,7 @@ from apiglot.i18n.checks.pair import MaskedText, Pair, apply_edits, split_englis
 from apiglot.i18n.checks.uk import fix_spelling
 from apiglot.i18n.languages.locale_matching import find_script, uses_latin_script
 from apiglot.i18n.languages.prose import FUNCTION_WORDS, HTTP_REASONS, PRODUCTS
-from apiglot.i18n.po.entries import PoEntry, is_example, is_page_text, is_unsegmented
+from apiglot.i18n.po.entries import PoEntry, is_example, is_guide_text, is_unsegmented
 from apiglot.text.inline import MASK
 from apiglot.text.sentences import NEVER_FINAL, SELDOM_FINAL
 
@@ -155,7 +155,7 @@ def _is_english_phrase(run: str) -> bool:
 def _is_literal(pair: Pair, context: CheckContext) -> bool:
     """Return whether a message is a type name, an HTTP reason phrase, a line of YAML, or a value in a list."""
     msgid = pair.entry.msgid
-    if is_page_text(pair.key) and len(msgid.split()) == 1:
+    if is_guide_text(pair.key) and len(msgid.split()) == 1:
         return True  # Whoever copied a lone word of a page has seen its place, and knows whether it is a value.
     # A path ends with the number of its block. A lone "Quiet" after the first block is taken for a list item.
     block = context.path(pair.key).rpartition(":")[2]

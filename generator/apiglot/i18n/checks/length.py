@@ -14,7 +14,7 @@ from typing import NamedTuple
 from zlib import crc32
 
 from apiglot.i18n.checks.hits import Hit, hit
-from apiglot.i18n.checks.pair import PagePair, Pair
+from apiglot.i18n.checks.pair import GuidePair, Pair
 from apiglot.text.inline import MASK
 
 _SCRIPT_WEIGHTS = (
@@ -119,7 +119,7 @@ def _select_samples(pairs: Iterable[Pair]) -> Iterator[Pair]:
     """Yield the pairs, but only some of the long blocks of hand-written pages, which are slow to parse."""
     blocks = []
     for pair in pairs:
-        if not isinstance(pair, PagePair):
+        if not isinstance(pair, GuidePair):
             yield pair
         elif len(pair.entry.msgid) >= min(_BANDS):
             blocks.append(pair)

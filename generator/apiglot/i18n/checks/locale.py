@@ -22,16 +22,16 @@ from apiglot.i18n.checks.hits import Hit, format_excerpt, hit
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.meaning.sentences import align_pair
 from apiglot.i18n.checks.opening import drop_unrepeated_opening
-from apiglot.i18n.checks.pair import PagePair, Pair
+from apiglot.i18n.checks.pair import GuidePair, Pair
 from apiglot.i18n.checks.placeholders import check_glossary_grammar
 from apiglot.i18n.checks.reuse import Hits, Recall, check_anew, list_pair_inputs
 from apiglot.i18n.checks.terms import check_unlisted_terms
-from apiglot.i18n.extraction.page_places import is_optional
+from apiglot.i18n.extraction.guides.places import is_optional
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.extraction.urls import URL
 from apiglot.i18n.languages.grammar import MODIFIERS
 from apiglot.i18n.languages.source_language import reword_for_source
-from apiglot.i18n.migrations.page_keys import EarlierEntries
+from apiglot.i18n.migrations.guide_keys import EarlierEntries
 from apiglot.i18n.po.entries import (
     MAYBE_OUTDATED,
     Catalog,
@@ -39,7 +39,7 @@ from apiglot.i18n.po.entries import (
     MessageKey,
     PoEntry,
     is_example,
-    is_page_text,
+    is_guide_text,
     is_unsegmented,
 )
 from apiglot.i18n.po.headers import header_problems
@@ -227,10 +227,10 @@ def _check_pair(pair: Pair, context: CheckContext, limits: LengthLimits, recall:
     if is_unsegmented(pair.entry.key):
         yield from _check_unsegmented(pair.entry, context, limits, recall)
         return
-    if isinstance(pair, PagePair):
+    if isinstance(pair, GuidePair):
         # Guides have so many blocks that even aligning their sentences for the cache key would be slow.
         inputs = (replace(pair.entry, lineno=0), limits.rounded.description)
-        yield from recall(inputs, lambda: tuple(_check_page_block(pair, context, limits.rounded)))
+        yield from recall(inputs, lambda: tuple(_check_guide_block(pair, context, limits.rounded)))
         return
     if pair.entry.msgid in context.commonmark and not pair.ui:
         pair = Pair(pair.entry, is_markdown=True)
@@ -241,8 +241,8 @@ def _check_pair(pair: Pair, context: CheckContext, limits: LengthLimits, recall:
         yield from (problem for problem in hits if not CHECKS[problem.check].needs_english)
 
 
-def _check_page_block(pair: Pair, context: CheckContext, limits: LengthLimits) -> Iterator[Hit]:
-    from apiglot.text.translated.page_markup import find_markup_difference  # noqa: PLC0415 - few projects need it
+def _check_guide_block(pair: Pair, context: CheckContext, limits: LengthLimits) -> Iterator[Hit]:
+    from apiglot.text.guides.markup import find_markup_difference  # noqa: PLC0415 - few projects need it
 
     if difference := find_markup_difference(pair.entry.msgstr, pair.entry.msgid):
         yield hit("markup-added", what=difference)
@@ -285,8 +285,8 @@ def _run_checks(pair: Pair, shortened: Pair, context: CheckContext, limits: Leng
 
 def _split_forms(entry: PoEntry, catalog: Catalog) -> Iterator[Pair]:
     """Pair each plural form with the English that it translates."""
-    if is_page_text(entry.key):
-        yield PagePair(entry)
+    if is_guide_text(entry.key):
+        yield GuidePair(entry)
         return
     if not entry.msgid_plural:
         yield Pair(entry, ui=catalog.domain == UI)

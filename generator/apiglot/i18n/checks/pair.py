@@ -143,7 +143,7 @@ class Pair:
         return pair
 
 
-class PagePair(Pair):
+class GuidePair(Pair):
     """A block of a hand-written page. Guides have thousands, so its texts are parsed only if a check reads them."""
 
     def __init__(self, entry: PoEntry) -> None:

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from apiglot.i18n.checks.context import CheckContext
 from apiglot.i18n.checks.hits import Hit, hit
 from apiglot.i18n.checks.pair import Pair
-from apiglot.i18n.po.entries import is_page_text
+from apiglot.i18n.po.entries import is_guide_text
 from apiglot.text.inline import show_prose
 from apiglot.text.translated.emphasis import has_ambiguous_marks
 
@@ -51,7 +51,7 @@ def check_raw_markup(pair: Pair, _context: CheckContext) -> Iterator[Hit]:
             start = max(pair.entry.msgstr.find(mark), 0)
             yield hit("markup-raw", start, start + len(mark), mark=mark)
             return
-    if is_page_text(pair.key) and (link := _find_broken_page_link(pair)):
+    if is_guide_text(pair.key) and (link := _find_broken_page_link(pair)):
         yield hit("markup-raw", *link.span("marks"), mark=link["marks"])
     elif has_ambiguous_marks(pair.translation.shown):
         advice = "it is unclear which “*” is literal and which marks emphasis; put the literal one in quotes"

@@ -26,7 +26,7 @@ def check_anew(_inputs: object, check: Callable[[], Hits]) -> Hits:
 
 def select_shared_inputs(context: CheckContext) -> CheckContext:
     """Return a context without its data about single messages, which changes with any edit of a description."""
-    return replace(context, paths={}, page_lines={}, schemas={}, commonmark=frozenset())
+    return replace(context, paths={}, guide_lines={}, schemas={}, commonmark=frozenset())
 
 
 def list_pair_inputs(pair: Pair, context: CheckContext) -> tuple[object, ...]:

@@ -17,7 +17,7 @@ from apiglot.i18n.checks.meaning.claims import check_claims
 from apiglot.i18n.checks.meaning.numbers import check_numbers
 from apiglot.i18n.checks.meaning.sentences import Alignment
 from apiglot.i18n.checks.meaning.words import check_meaning
-from apiglot.i18n.checks.pair import PagePair, Pair
+from apiglot.i18n.checks.pair import GuidePair, Pair
 from apiglot.i18n.checks.placeholders import check_placeholders
 from apiglot.i18n.checks.raw_markup import check_raw_markup
 from apiglot.i18n.checks.terms import TermIndex, check_forbidden_terms, check_terms
@@ -88,7 +88,7 @@ _ERROR_CHECKS = (
 def check_for_errors(pair: Pair, shortened: Pair, context: CheckContext) -> Iterator[Hit]:
     """Run the part of `check_text` that can give an error by default, and the checks in `context.raised`."""
     for check in _ERROR_CHECKS:
-        if not isinstance(pair, PagePair) or check.may_fail(pair.entry):
+        if not isinstance(pair, GuidePair) or check.may_fail(pair.entry):
             yield from check.run(pair if check.reads_whole_text else shortened, context)
     for raised in dict.fromkeys(SEPARATE_CHECKS[name] for name in context.raised):
         yield from raised(pair, context)

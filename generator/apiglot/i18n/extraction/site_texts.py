@@ -10,18 +10,18 @@ from datetime import date
 from html import unescape
 from urllib.parse import quote
 
+from apiglot.i18n.extraction.guides.places import is_optional, number_guide_texts
 from apiglot.i18n.extraction.messages import Message
-from apiglot.i18n.extraction.page_places import is_optional, number_page_texts
-from apiglot.i18n.extraction.texts import OWN_PAGES, UI, TextPath, parse_reference
+from apiglot.i18n.extraction.texts import GUIDES_DOMAIN, UI, TextPath, parse_reference
 from apiglot.i18n.po.entries import (
+    ALL_GUIDES,
     NAV_TITLE,
     OVERRIDE,
-    PAGE_TEXT,
     Catalog,
     MessageKey,
-    is_page_text,
+    is_guide_text,
     is_site_text,
-    read_page_uri,
+    read_guide_uri,
 )
 
 _TAG = re.compile(r"<[A-Za-z/!][^<>]*>")
@@ -90,10 +90,10 @@ def create_override_key(text: str, context: str = "") -> MessageKey:
     return f"{OVERRIDE}: {context}" if context else OVERRIDE, " ".join(text.split())
 
 
-def map_page_uris(messages: Iterable[Message]) -> dict[str, str]:
+def map_guide_uris(messages: Iterable[Message]) -> dict[str, str]:
     """Return the `src_uri` of each file that has messages of its own, such as `fees.md` for `../docs/fees.en.md`."""
-    own = (message for message in messages if message.msgctxt != PAGE_TEXT)
-    return {message.paths[0].owner: read_page_uri(message.msgctxt) for message in own}
+    own = (message for message in messages if message.msgctxt != ALL_GUIDES)
+    return {message.paths[0].owner: read_guide_uri(message.msgctxt) for message in own}
 
 
 def iter_recorded_site_texts(
@@ -102,12 +102,12 @@ def iter_recorded_site_texts(
     """Yield the messages that the last update found in a domain, each for the locales whose PO file lists it."""
     files = [catalog for catalog in catalogs if catalog.domain == domain]
     recorded = next((pot.by_key for pot in pots if pot.domain == domain), {})
-    if not recorded and domain == OWN_PAGES:
+    if not recorded and domain == GUIDES_DOMAIN:
         # A repository can ignore `*.pot`. A build publishes the PO files anyway, so it must check and count them too.
         recorded = {key: entry for file in files for key, entry in file.by_key.items()}
-    for entry in number_page_texts(recorded.values()):
+    for entry in number_guide_texts(recorded.values()):
         key = entry.key
-        if (is_site_text(key) or is_page_text(key)) and entry.references:
+        if (is_site_text(key) or is_guide_text(key)) and entry.references:
             paths = tuple(map(parse_reference, entry.references))
             yield Message(
                 msgid=entry.msgid,

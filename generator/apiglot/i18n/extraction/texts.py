@@ -45,9 +45,9 @@ COMMON = "common"
 CORE = "core"
 UI = "ui"
 ARCHIVE = "archive"
-OWN_PAGES = "own_pages"
+GUIDES_DOMAIN = "own_pages"
 """The domain of hand-written pages. It is not reserved, since a group of that name must keep its catalog. The two
-then share the file, so tell their messages apart with `is_page_text`."""
+then share the file, so tell their messages apart with `is_guide_text`."""
 _RESERVED_DOMAINS = frozenset({COMMON, CORE, UI, ARCHIVE})
 _MODEL = "model"
 _APIMACHINERY = "io.k8s.apimachinery."

@@ -20,7 +20,7 @@ from apiglot.i18n.machine.client import Chat
 from apiglot.i18n.machine.memory import MemoryMatch, TranslationMemory
 from apiglot.i18n.merging.predecessors import index_blocks
 from apiglot.i18n.merging.sentence_drafts import SentenceMemory
-from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry, is_page_text
+from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry, is_guide_text
 from apiglot.i18n.po.headers import language_code
 from apiglot.i18n.po.plurals import plural_rule
 
@@ -123,7 +123,7 @@ class Prompter:
         role = _ROLE.format(source=" and ".join(sources), language=_language_name(self._context.locale))
         if not self._context.source.is_english:
             reply_format += _SOURCE_KEY
-        if any(is_page_text(task.entry.key) for task in tasks):
+        if any(is_guide_text(task.entry.key) for task in tasks):
             reply_format += _MARKDOWN_RULE
         return role + reply_format + self._rules
 

@@ -4,8 +4,7 @@ merge.py is the entry point, and decides which translation a changed message sta
 
     predecessors.py     the message that a new one replaced; stale_po_files.py does that for an out-of-date file
     block_pairs.py      pairs the old and the new paragraphs of one text by their words
-    moved_pages.py      finds renamed pages and moved paragraphs; moves.py gives their entries the new keys
-    returning_blocks.py brings an archived wording along to the page that its paragraph moves to
+    guides/             follows renamed guides and moved paragraphs
     rewordings.py       the previous wording of a title in `nav`, or of an override's string
     last_edits.py       keeps the text that an edit replaced in the POT file, for `update --accept`
     accepted_copies.py  links the copies that `--accept` makes, so that a correction of one reaches the others

@@ -10,7 +10,7 @@ from difflib import SequenceMatcher
 from typing import NamedTuple
 
 from apiglot.i18n.merging.addresses import mask_addresses
-from apiglot.i18n.po.entries import MessageKey, is_page_text
+from apiglot.i18n.po.entries import MessageKey, is_guide_text
 
 _WORD = re.compile(r"\w+")
 _MIN_SHARED = 0.5
@@ -47,7 +47,7 @@ def find_closest(new: Iterable[MessageKey], old: Iterable[MessageKey]) -> Iterat
 def _collect_shown_words(key: MessageKey) -> frozenset[str]:
     """Return the words of a page's block without its addresses, since those change when it moves to another folder."""
     context, msgid = key
-    return collect_words((context, mask_addresses(msgid))) if is_page_text(key) else frozenset()
+    return collect_words((context, mask_addresses(msgid))) if is_guide_text(key) else frozenset()
 
 
 def _measure_jaccard(words: frozenset[str], other_words: frozenset[str]) -> float:

@@ -10,8 +10,8 @@ from collections.abc import Iterable, Mapping
 
 from msgspec.structs import replace
 
+from apiglot.i18n.extraction.guides.places import number_guide_texts
 from apiglot.i18n.extraction.messages import Message
-from apiglot.i18n.extraction.page_places import number_page_texts
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.predecessors import list_places
 from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
@@ -34,7 +34,7 @@ def find_merged_messages(old: Iterable[PoEntry], messages: Iterable[Message]) ->
     A new text there combines two branches, and is nobody's edit: one of its sentences may have changed its meaning
     before its author reworded it.
     """
-    merged_places = set(list_places(number_page_texts(entry for entry in old if entry.has_note(FROM_ONE_BRANCH))))
+    merged_places = set(list_places(number_guide_texts(entry for entry in old if entry.has_note(FROM_ONE_BRANCH))))
     if not merged_places:
         return set()
     return {message.key for message in messages if not merged_places.isdisjoint(list_places([message]))}

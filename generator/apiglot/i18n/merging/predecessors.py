@@ -9,13 +9,13 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
+from apiglot.i18n.extraction.guides.places import number_guide_texts
 from apiglot.i18n.extraction.messages import Message
-from apiglot.i18n.extraction.page_places import number_page_texts
 from apiglot.i18n.extraction.texts import parse_reference
 from apiglot.i18n.merging.block_pairs import collect_words, find_closest, pair_blocks
 from apiglot.i18n.merging.renames import PlacedText, pair_renamed
 from apiglot.i18n.merging.rewordings import pair_rewordings
-from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey, PoEntry, is_page_text, split_page_context
+from apiglot.i18n.po.entries import ALL_GUIDES, MessageKey, PoEntry, is_guide_text, split_guide_context
 
 Blocks = Mapping[str, Mapping[int, MessageKey]]
 """The messages of each description, by its path and then by block number."""
@@ -57,7 +57,7 @@ def find_predecessors(old: Iterable[PoEntry], messages: Iterable[Message]) -> di
     similar first. One at a new path can also continue that of a renamed part. For the titles in `nav` and the strings
     of overrides, see rewordings.py.
     """
-    old, messages = number_page_texts(old), tuple(messages)
+    old, messages = number_guide_texts(old), tuple(messages)
     old_keys = {entry.key for entry in old}
     before, now = index_blocks(old), index_blocks(messages)
     places_in_any_version: dict[str, list[str]] = {}
@@ -93,13 +93,13 @@ def _pair_moved_blocks(
     old: Iterable[PoEntry], messages: Sequence[Message], paired: Collection[MessageKey]
 ) -> Iterator[tuple[MessageKey, MessageKey]]:
     """Pair the blocks of hand-written pages that were both edited and moved, within a page or to another."""
-    uses = {message.key: len(message.paths) for message in messages if is_page_text(message.key)}
+    uses = {message.key: len(message.paths) for message in messages if is_guide_text(message.key)}
     if all(key in paired for key in uses):
         return
     pages = set(map(_find_page, uses))
-    entries = [entry for entry in old if is_page_text(entry.key) and entry.msgctxt != PAGE_TEXT]
+    entries = [entry for entry in old if is_guide_text(entry.key) and entry.msgctxt != ALL_GUIDES]
     # A page that is gone may be withheld, so its wording passes on only if some of its texts have moved as they are.
-    # moved_pages.py has given those their new msgctxt, but they still have their old references.
+    # guides/moved_texts.py has given those their new msgctxt, but they still have their old references.
     continued = {tuple(list_places([entry])) for entry in entries if _find_page(entry.key) in pages}
     # A sentence that a page repeats stays a message when one of its uses is reworded.
     entries = [entry for entry in entries if entry.key not in uses or len(entry.references) > uses[entry.key]]
@@ -110,7 +110,7 @@ def _pair_moved_blocks(
 
 
 def _find_page(key: MessageKey) -> str:
-    return split_page_context(key[0])[0]
+    return split_guide_context(key[0])[0]
 
 
 def _list_texts_only_in(blocks: Blocks, other: Blocks) -> list[PlacedText]:

@@ -22,7 +22,7 @@ from apiglot.i18n.merging.block_pairs import find_closest, pair_blocks
 from apiglot.i18n.merging.predecessors import Predecessor
 from apiglot.i18n.merging.prefilled import has_own_text
 from apiglot.i18n.merging.rewordings import is_paired_by_wording, pair_rewordings
-from apiglot.i18n.po.entries import HINTS, Catalog, MessageKey, PoEntry, is_page_text, split_page_context
+from apiglot.i18n.po.entries import HINTS, Catalog, MessageKey, PoEntry, is_guide_text, split_guide_context
 
 # The parts of a comment such as `storage/v1 CSIDriver.spec (CSIDriverSpec), paragraph 2`.
 _VERSION = re.compile(r"(?:^|/)v\d\w*(?=\s)")  # `/v1`
@@ -168,7 +168,7 @@ def group_by_field(items: Iterable[PoEntry | Message]) -> dict[str, list[Message
 
 def identify_owner(item: PoEntry | Message) -> str:
     """Return the field or the page that has a paragraph. Only a page is part of the key."""
-    return split_page_context(item.msgctxt)[0] if is_page_text(item.key) else identify_field(item.comment)
+    return split_guide_context(item.msgctxt)[0] if is_guide_text(item.key) else identify_field(item.comment)
 
 
 def read_field_name(comment: str) -> str:

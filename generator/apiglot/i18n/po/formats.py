@@ -30,7 +30,7 @@
 11. An archive can have entries that start with `apiglot-accepted`, and link a translation to its accepted copy.
     A msgctxt that starts with `page` marks a block of a hand-written page. Other msgids are those of format 10.
 12. The msgctxt of a page's short text ends with its place, and the references of a page's texts have no numbers.
-    Such a msgid lacks the marker of an alert, and has the final braces of a paragraph; see migrations/page_keys.py.
+    Such a msgid lacks the marker of an alert, and has the final braces of a paragraph; see migrations/guide_keys.py.
     Two extracted comments mark a page's text that may be a name, and one that is inside a condition.
 
 Since 0.10.0, the paragraph of the built-in `fieldManager` names `application/apply-patch+yaml`. Its old msgid

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.languages.prose import count_words
-from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey
+from apiglot.i18n.po.entries import ALL_GUIDES, MessageKey
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.record import Record
@@ -86,7 +86,7 @@ class CoveragePart(Record, frozen=True, kw_only=True):
     coverage: Coverage
 
 
-class PagesCoverage(Record, frozen=True, kw_only=True):
+class GuidesCoverage(Record, frozen=True, kw_only=True):
     """The coverage of the hand-written pages that a locale translates in a PO file."""
 
     total: Coverage
@@ -109,7 +109,7 @@ class LocaleStats(Record, frozen=True, kw_only=True):
     """The descriptions that the figures leave out for the same reason: those that Apiglot adds to a CRD."""
     is_source: bool = False
     """Whether the API is written in this locale. Its own text then counts as translated and reviewed."""
-    own_pages: PagesCoverage | None = None
+    own_pages: GuidesCoverage | None = None
     """None if the locale translates no page in a PO file. The other figures leave these pages out."""
 
 
@@ -206,9 +206,9 @@ def measure_messages(messages: Iterable[Message], translations: Translations) ->
     return _measure_locale(translations, messages, kinds={}).total
 
 
-def measure_own_pages(
+def measure_guides(
     messages: Iterable[Message], translations: Translations, src_uris: Mapping[str, str]
-) -> PagesCoverage | None:
+) -> GuidesCoverage | None:
     """Return the coverage of the blocks of hand-written pages. `src_uris` has the name of each, by its file."""
     blocks = [message for message in messages if message.concerns(translations.locale) and not message.is_optional]
     blocks = [message for message in blocks if not translations.inherits_own_text(message.key)]
@@ -223,9 +223,9 @@ def measure_own_pages(
     pages = []
     for file, members in sorted(by_file.items()):
         # All pages share the title of `!!! note`, so it also names those that this locale translates as files.
-        if any(message.msgctxt != PAGE_TEXT for message in members):
+        if any(message.msgctxt != ALL_GUIDES for message in members):
             pages.append(CoveragePart(name=src_uris[file], coverage=_add_up(members, find_status)))
-    return PagesCoverage(total=_add_up(blocks, find_status), pages=tuple(pages))
+    return GuidesCoverage(total=_add_up(blocks, find_status), pages=tuple(pages))
 
 
 def _add_up(messages: Iterable[Message], find_status: Callable[[MessageKey], _Status]) -> Coverage:

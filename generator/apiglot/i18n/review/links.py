@@ -7,9 +7,9 @@ import re
 from collections.abc import Iterable
 from urllib.parse import quote
 
-from apiglot.i18n.extraction.page_places import is_optional
-from apiglot.i18n.extraction.texts import OWN_PAGES
-from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey
+from apiglot.i18n.extraction.guides.places import is_optional
+from apiglot.i18n.extraction.texts import GUIDES_DOMAIN
+from apiglot.i18n.po.entries import ALL_GUIDES, MessageKey
 from apiglot.i18n.translations import PoPosition, Translations
 
 _PLACEHOLDER = re.compile(r"\{(path|line|locale|domain|text)\}")
@@ -71,7 +71,7 @@ def find_page_url(pattern: str, keys: Iterable[MessageKey], translations: Transl
         context, msgid = key
         location = translations.location(msgid, context)
         # All pages share the title of `!!! note`, and an archived entry is not the one to edit.
-        if context == PAGE_TEXT or location is None or not location.where.endswith(f"/{OWN_PAGES}.po"):
+        if context == ALL_GUIDES or location is None or not location.where.endswith(f"/{GUIDES_DOMAIN}.po"):
             continue
         if translations.origin(key) != "project" and not is_optional(key):
             return translation_url(pattern, location, translations.locale, msgid)

@@ -3,11 +3,11 @@
 from collections.abc import Container, Iterable
 
 from apiglot.i18n.catalogs.folder import Layout
+from apiglot.i18n.extraction.guides.places import NAV_SECTION_PLACE
 from apiglot.i18n.extraction.messages import Message
-from apiglot.i18n.extraction.page_places import NAV_SECTION_PLACE
 from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.languages.prose import count_words
-from apiglot.i18n.po.entries import NAV_TITLE, MessageKey, is_page_text, read_page_uri, split_page_context
+from apiglot.i18n.po.entries import NAV_TITLE, MessageKey, is_guide_text, read_guide_uri, split_guide_context
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.model.order import used_types
@@ -68,13 +68,13 @@ def group_into_steps(  # noqa: PLR0913 - `link_titles` is the one exception to t
     The `link_titles` among them are no more visible than the descriptions that have the links.
     """
     messages = list(messages)
-    has_pages = any(is_page_text(message.key) and not is_outdated(message, translations) for message in messages)
+    has_pages = any(is_guide_text(message.key) and not is_outdated(message, translations) for message in messages)
     positions = {key: position for position, key in enumerate(labels) if key not in link_titles}
     top_types = _collect_top_types(api)
 
     def rank(message: Message) -> int:
         """Order labels by their position, and the API's texts with the most used first. Pages keep their order."""
-        if is_page_text(message.key):
+        if is_guide_text(message.key):
             return _rank_block(message)
         return positions.get(message.key, -len(message.paths))
 
@@ -97,10 +97,10 @@ def group_into_steps(  # noqa: PLR0913 - `link_titles` is the one exception to t
 
 def _rank_block(message: Message) -> int:
     """Put the titles in `nav_sections` first, then the home page, and then the other hand-written pages."""
-    _, place = split_page_context(message.msgctxt)
+    _, place = split_guide_context(message.msgctxt)
     if place == NAV_SECTION_PLACE:
         return 0
-    return 1 if read_page_uri(message.msgctxt) in {"index.md", "README.md"} else 2
+    return 1 if read_guide_uri(message.msgctxt) in {"index.md", "README.md"} else 2
 
 
 def _collect_top_types(api: Api) -> set[str]:
@@ -126,7 +126,7 @@ def is_theme_string(message: Message) -> bool:
 
 
 def _choose_step(message: Message, top_types: set[str], link_titles: Container[MessageKey]) -> str:
-    if is_page_text(message.key):
+    if is_guide_text(message.key):
         return "pages"
     if not message.is_counted:
         return "site"

@@ -9,8 +9,8 @@ from typing import Literal
 
 from msgspec.structs import asdict
 
-from apiglot.i18n.extraction.texts import OWN_PAGES
-from apiglot.i18n.review.coverage import Coverage, CoveragePart, LocaleStats, PagesCoverage
+from apiglot.i18n.extraction.texts import GUIDES_DOMAIN
+from apiglot.i18n.review.coverage import Coverage, CoveragePart, GuidesCoverage, LocaleStats
 from apiglot.i18n.review.priorities import STEP_TITLES, UNCOUNTED_STEPS, Pending, PriorityGroup
 from apiglot.output import format_count, format_list
 
@@ -47,7 +47,7 @@ def format_stats(  # noqa: PLR0913 - all but the first are optional
         if has_api:
             yield from _format_reference(locale, verbose=verbose)
         if locale.own_pages and has_api:
-            yield f"Your own pages in {OWN_PAGES}.po (not counted above):"
+            yield f"Your own pages in {GUIDES_DOMAIN}.po (not counted above):"
             yield from _format_pages_table(locale.own_pages, "all pages", verbose=verbose)
         elif locale.own_pages:
             yield from _format_pages_table(locale.own_pages, code, verbose=verbose)
@@ -112,7 +112,7 @@ def _format_table(locale: LocaleStats, *, verbose: bool) -> Iterator[str]:
         yield from _describe_hidden_rows(parts, len(shown[noun]), noun)
 
 
-def _format_pages_table(own_pages: PagesCoverage, name_of_total: str, *, verbose: bool) -> Iterator[str]:
+def _format_pages_table(own_pages: GuidesCoverage, name_of_total: str, *, verbose: bool) -> Iterator[str]:
     pages = _rank(own_pages.pages)
     shown = pages if verbose else _keep_most_urgent(pages)
     rows = [_format_row(name_of_total, own_pages.total)]
@@ -231,7 +231,7 @@ def format_stats_json(stats: Iterable[LocaleStats], steps: Steps, review_steps: 
     )
 
 
-def _convert_own_pages(own_pages: PagesCoverage | None) -> dict[str, object] | None:
+def _convert_own_pages(own_pages: GuidesCoverage | None) -> dict[str, object] | None:
     if own_pages is None:
         return None
     return {"total": own_pages.total, "pages": {page.name: page.coverage for page in own_pages.pages}}

@@ -6,7 +6,7 @@ an existing file of the new site; site/files.py replaces it.
 conversions.py keeps the HTML of unchanged Markdown, whatever the theme and the navigation.
 
 folders.py lists the files of all languages, and borrowed_pages.py marks the pages that this one takes from the source
-language. catalog_pages.py translates those in `translations.pages`. adapters/ has the code that adapts MkDocs, the
+language. guides/translator.py translates those in `translations.pages`. adapters/ has the code that adapts MkDocs, the
 theme and other plugins.
 
 When you add an input, add it to inputs.py, and edit it in tests/site/test_incremental.py. If a page starts to show

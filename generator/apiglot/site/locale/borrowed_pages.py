@@ -19,8 +19,8 @@ from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.locale.adapters.blog_pages import BlogPages
 from apiglot.site.locale.adapters.private_api import wrap_sidebar_title
 from apiglot.site.locale.folders import BorrowedFile, SiteFolders
+from apiglot.site.locale.guides.state import ENTRIES_URL, GuideState, get_translation
 from apiglot.site.locale.home import GENERATED_PART, OVERVIEW_END, OVERVIEW_START
-from apiglot.site.locale.page_translation import ENTRIES_URL, PageTranslation, get_translation
 from apiglot.text.translated.direction import is_right_to_left
 from apiglot.writers.pages.snippets import PARTIALS, Snippet, expand_snippets
 
@@ -135,7 +135,7 @@ class BorrowedPages:
             page.content = generated + self._mark_opening(after, page)
         self._mark_contents(page.toc, generated)
 
-    def _mark_translated(self, page: Page, translated: PageTranslation) -> None:
+    def _mark_translated(self, page: Page, translated: GuideState) -> None:
         """Finish a page that a catalog translates. Its untranslated blocks have their marks already."""
         _, generated, _ = _split_at_generated_part(page)
         html = page.content or ""

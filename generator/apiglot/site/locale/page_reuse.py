@@ -28,8 +28,8 @@ from apiglot.site.files import link_file
 from apiglot.site.locale.adapters.private_api import skip_writing
 from apiglot.site.locale.adapters.search import SiteSearch
 from apiglot.site.locale.extras import Extras
+from apiglot.site.locale.guides.state import select_shared_meta
 from apiglot.site.locale.home import INTRODUCTION
-from apiglot.site.locale.page_translation import select_shared_meta
 from apiglot.writers.pages.snippets import expand_snippets
 
 _SNIPPET_MARKER = "8<-"

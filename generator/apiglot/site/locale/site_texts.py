@@ -24,7 +24,7 @@ from apiglot.i18n.po.entries import NAV_TITLE, MessageKey
 from apiglot.i18n.translations import Translations
 from apiglot.site.locale.config import list_overridden_settings
 from apiglot.site.locale.folders import SiteFolders
-from apiglot.text.translated.page_signs import escape_title
+from apiglot.text.guides.signs import escape_title
 
 _PERCENT = re.compile(r"%(?:%|\(\w+\)|[\d.]*[sdif])?")
 """`%%`, the start of `%(name)s`, `%s`, or else a percent sign that is text."""

@@ -8,10 +8,6 @@
     replacing.py    replaces the texts of a description as it is written, at the places that positions.py finds
     inserting.py    keeps a translation from adding markup to a document, with escaping.py and rendered_markup.py
 
-page_rewriting.py writes translations into a hand-written page. page_markup.py keeps them from adding markup there, and
-page_marks.py marks the blocks that are untranslated or drafts. page_signs.py escapes a translation's other signs,
-apart from those that source_tokens.py finds in the source text.
-
 heading_links.py makes links follow translated headings, by the rules in heading_slugs.py.
 
 The source text decides presentation. Link titles, emphasis and the end of a summary follow the msgid, because word

@@ -123,7 +123,7 @@ def settle_marks(translation: str, source: str, *, is_markdown: bool = False) ->
 def spell_touching_emphasis(translation: str, source: str, markup: re.Pattern[str]) -> str:
     """Write emphasis that touches a word as HTML, which Markdown reads with any setting: `<em>램프</em>의`.
 
-    The matches of `markup` stay as they are. A tag in a link's title would hide that title from page_signs.py.
+    The matches of `markup` stay as they are. A tag in a link's title would hide that title from text/guides/signs.py.
     """
     if "*" not in translation and "_" not in translation:
         return translation

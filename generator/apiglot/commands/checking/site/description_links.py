@@ -14,7 +14,7 @@ import yaml
 
 from apiglot.commands.checking.model.written_files import WrittenFile, list_written_files
 from apiglot.diagnostics.finding import Finding, create_finding
-from apiglot.document.own_pages import MAY_HAVE_RELATIVE_LINK, list_relative_links
+from apiglot.document.linked_pages import MAY_HAVE_RELATIVE_LINK, list_relative_links
 from apiglot.document.rest.links import resolve_link
 from apiglot.i18n.extraction.texts import iter_descriptions
 from apiglot.model.api import Api
@@ -48,16 +48,16 @@ def check_description_links(project: ProjectState, list_anchors: ListAnchors = l
     shown = {target for text in project.outline.commonmark for target in list_relative_links(text)}
     places = dict(project.outline.link_targets)
     config = project.config
-    own_pages = {code: project.find_own_pages(code) for code in (config.source_locale, *config.locale_codes)}
+    linked_pages = {code: project.find_linked_pages(code) for code in (config.source_locale, *config.locale_codes)}
 
     for file, line, target in links:
         if target not in shown or resolve_link(target, places):
             continue
-        if not own_pages[config.source_locale].find_file(target):
+        if not linked_pages[config.source_locale].find_file(target):
             yield create_finding(_CHECK, file, _describe_missing(project, target), line=line)
             continue
         anchor = unquote(target.partition("#")[2])
-        for page in dict.fromkeys(pages.find_file(target) for pages in own_pages.values()):
+        for page in dict.fromkeys(pages.find_file(target) for pages in linked_pages.values()):
             anchors = list_anchors(page) if anchor else None
             if anchors is not None and anchor not in anchors:
                 problem = f"{target} points to an anchor that {config.paths.docs}/{page} lacks"

@@ -1,4 +1,4 @@
-"""The guides of one side, which are the hand-written pages that `translations.pages` names, and their edited blocks."""
+"""The guides of one side, which are the guides that `translations.pages` names, and their edited blocks."""
 
 import os
 import re
@@ -13,15 +13,15 @@ from typing import TYPE_CHECKING, NamedTuple
 from apiglot.commands.comparing.sides.loading import Inputs
 from apiglot.errors import ConfigError
 from apiglot.i18n.extraction.messages import Message
-from apiglot.i18n.extraction.site_texts import map_page_uris
+from apiglot.i18n.extraction.site_texts import map_guide_uris
 from apiglot.i18n.merging.block_pairs import pair_blocks
-from apiglot.i18n.po.entries import PAGE_TEXT, read_page_uri
+from apiglot.i18n.po.entries import ALL_GUIDES, read_guide_uri
 from apiglot.listing.files import split_page
 from apiglot.model.storage.oversized import read_project_file
 from apiglot.workspace.messages import list_targets
 
 if TYPE_CHECKING:
-    from apiglot.i18n.extraction.guide_texts import GuideText
+    from apiglot.i18n.extraction.guides.texts import GuideText
 
 _ONLY_MARKS = re.compile(r"(?:[\s>#|*+:-]|\d+\.)*(?:!!! \w+ *)?")
 """Matches `1. ` or `| | |`, which is what remains of a list item or a row without its texts, and
@@ -45,7 +45,7 @@ class Guide:
     @cached_property
     def texts(self) -> list[GuideText]:
         """Its texts in reading order, also the repeated ones."""
-        from apiglot.i18n.extraction.guide_texts import read_guide_texts  # noqa: PLC0415 - for guides only
+        from apiglot.i18n.extraction.guides.texts import read_guide_texts  # noqa: PLC0415 - for guides only
 
         return read_guide_texts(self.src_uri, self.content, *split_page(self.content))
 
@@ -79,21 +79,21 @@ def read_guides(inputs: Inputs) -> Guides | None:
         return Guides({}, ())
     if not (config.site or inputs.host):
         return None
-    from apiglot.workspace.page_texts import read_page_texts  # noqa: PLC0415 - few projects need it
+    from apiglot.workspace.guides.messages import read_guide_messages  # noqa: PLC0415 - few projects need it
 
     locales = [locale for locale in list_targets(config) if locale != config.source_locale]
     try:
-        messages = read_page_texts(inputs.root, config, locales)
+        messages = read_guide_messages(inputs.root, config, locales)
     except ConfigError:  # `check` and the build report it.
         return None
 
     pages = {}
-    for owner, src_uri in map_page_uris(messages).items():
+    for owner, src_uri in map_guide_uris(messages).items():
         file = Path(os.path.normpath(inputs.root.resolve() / owner))
         # No report may quote the target of a link, which can be any file of the machine.
         if inputs.tree.contains(file) and not inputs.tree.is_link(file):
             pages[src_uri] = Guide(src_uri, read_project_file(file))
-    readable = [text for text in messages if text.msgctxt == PAGE_TEXT or read_page_uri(text.msgctxt) in pages]
+    readable = [text for text in messages if text.msgctxt == ALL_GUIDES or read_guide_uri(text.msgctxt) in pages]
     return Guides(pages, readable)
 
 

@@ -35,17 +35,17 @@ from apiglot.commands.comparing.pages.guide_texts import Edit, Guide, Guides, al
 from apiglot.commands.comparing.pages.reading import PageReader
 from apiglot.commands.comparing.pages.sites import ComparedSite, OwnSite
 from apiglot.document.structure.sitemap import folder_uri
-from apiglot.i18n.extraction.texts import ARCHIVE, OWN_PAGES
+from apiglot.i18n.extraction.texts import ARCHIVE, GUIDES_DOMAIN
 from apiglot.i18n.languages.prose import count_words
-from apiglot.i18n.merging.moved_pages import find_moves
-from apiglot.i18n.po.entries import PAGE_TEXT, MessageKey, read_page_uri
+from apiglot.i18n.merging.guides.moved_texts import find_moves
+from apiglot.i18n.po.entries import ALL_GUIDES, MessageKey, read_guide_uri
 from apiglot.i18n.translations import Translations
 from apiglot.listing.files import split_page
 from apiglot.listing.former_urls import resolve_former_urls
 from apiglot.output import format_count, format_list
 
 if TYPE_CHECKING:
-    from apiglot.i18n.extraction.guide_texts import GuideText
+    from apiglot.i18n.extraction.guides.texts import GuideText
 
 _QUOTED_WORDS = 150
 """Of a new guide, the comment quotes about this many words, and then only its headings."""
@@ -82,7 +82,7 @@ class GuideComparison:
         self.base = base
         self.revision = revision
         renamed = find_moves(base.guides.messages, revision.guides.messages).pages
-        self.former_uris = {read_page_uri(new): read_page_uri(old) for old, new in renamed.items()}
+        self.former_uris = {read_guide_uri(new): read_guide_uri(old) for old, new in renamed.items()}
         """The earlier `src_uri` of each renamed guide."""
 
     def compare(self, locale: str, steps: Sequence[EditionStep], readers: Sequence[PageReader]) -> PageDiff:
@@ -116,7 +116,9 @@ class GuideComparison:
         for locale in locales:
             translations = revision.languages.translations(locale)
             covered[locale] = [text.key for text in new if translations.origin(text.key)]
-        catalogs = [catalog for catalog in base.languages.catalogs.catalogs if catalog.domain in {OWN_PAGES, ARCHIVE}]
+        catalogs = [
+            catalog for catalog in base.languages.catalogs.catalogs if catalog.domain in {GUIDES_DOMAIN, ARCHIVE}
+        ]
         layout = replace(revision.languages.layout, locales=locales)
         yield from find_translation_impacts(old, new, catalogs, layout, covered)
 
@@ -257,7 +259,7 @@ class _LocaleGuides:
     def _awaits_sync(self, old: Guide, new: Guide) -> bool:
         """Return whether a renamed guide had translations, and the catalogs lack its new name."""
         had_translations = any(self._old.origin(text.key) == "project" for text in old.texts)
-        own_keys = [text.key for text in new.texts if text.key[0] != PAGE_TEXT]
+        own_keys = [text.key for text in new.texts if text.key[0] != ALL_GUIDES]
         return had_translations and self._recorded.isdisjoint(own_keys)
 
     def _read_added(self, guide: Guide) -> AddedPage:

@@ -23,7 +23,7 @@ from apiglot.files.plan import read_tree
 from apiglot.i18n.catalogs.shared import list_shared_files, read_shared_catalogs
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.site_texts import iter_recorded_site_texts
-from apiglot.i18n.extraction.texts import OWN_PAGES
+from apiglot.i18n.extraction.texts import GUIDES_DOMAIN
 from apiglot.kubernetes.examples.samples import SampleManifest
 from apiglot.model.overlays.overlay import FOLDER as OVERLAYS
 from apiglot.site.records import CONFIG_FILE, config_path
@@ -122,7 +122,7 @@ class Snapshot:
         """The messages that the last `sync` found in those pages. Only their translations can count as lost."""
         if not self.config.translations.pages:
             return ()
-        return tuple(iter_recorded_site_texts(self.catalogs.pots, self.catalogs.catalogs, OWN_PAGES))
+        return tuple(iter_recorded_site_texts(self.catalogs.pots, self.catalogs.catalogs, GUIDES_DOMAIN))
 
     @cached_property
     def _locale_files(self) -> Mapping[str, bytes]:

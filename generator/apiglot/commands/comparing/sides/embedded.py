@@ -143,7 +143,7 @@ def _find_host_of_project(project: ProjectState) -> Host | None:
     root = project.root.resolve()
     tree = Tree(root)
     if project.config.translations.pages:
-        return _find_host_of_pages(tree, root)
+        return _find_host_of_guides(tree, root)
     for file in filter(tree.contains, (*iter_host_files(tree, Path.cwd().resolve()), *iter_site_files(root))):
         # A configuration that cannot be read may belong to any site.
         with suppress(ConfigError):
@@ -153,7 +153,7 @@ def _find_host_of_project(project: ProjectState) -> Host | None:
     return None
 
 
-def _find_host_of_pages(tree: Tree, root: Path) -> Host | None:
+def _find_host_of_guides(tree: Tree, root: Path) -> Host | None:
     """Return the site in which `sync` finds the pages, unless that is in another repository.
 
     Raises:

@@ -15,12 +15,12 @@ from msgspec.structs import replace
 
 from apiglot.cache import InputFiles, digest, digest_values, read_entry, write_entry
 from apiglot.commands.publishing.cache.models import dump_parsed_model, restore_parsed_model
-from apiglot.document.own_pages import list_linked_paths
+from apiglot.document.linked_pages import list_linked_paths
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.record import Record
 from apiglot.site.records import MIKE_VERSION
 from apiglot.workspace.languages import ProjectLanguages
-from apiglot.workspace.own_pages import find_own_pages
+from apiglot.workspace.linked_pages import find_linked_pages
 from apiglot.workspace.state import path_in_repository
 
 if TYPE_CHECKING:
@@ -36,7 +36,7 @@ class CacheEntry(Record, frozen=True, kw_only=True):
     """A digest of the entry's other inputs, such as the catalogs of its locale."""
     links: tuple[str, ...] = ()
     """The paths that the model's descriptions link to. They are stored, so that the model need not be parsed."""
-    own_pages: str = ""
+    linked_pages: str = ""
     """A digest of the hand-written pages at those paths. If it differs, the entry is useless."""
 
 
@@ -57,8 +57,8 @@ class CacheEntries:
         self._project = project
         self._is_model_loaded = False
         self._files: InputFiles | None = None
-        self._own_pages: dict[tuple[str, ...], str] = {(): ""}
-        """The results of `_describe_own_pages`."""
+        self._linked_pages: dict[tuple[str, ...], str] = {(): ""}
+        """The results of `_describe_linked_pages`."""
 
     def load_model(self) -> None:
         """Set the project's model, outline and built-in translations from the cache, storing them there if needed."""
@@ -104,23 +104,24 @@ class CacheEntries:
             return previous
         self.load_model()
         links = previous.links if previous else list_linked_paths(self._project.outline.commonmark)
-        own_pages = self._describe_own_pages(links)
-        return self._store(name, replace(compute(previous), key=key, links=links, own_pages=own_pages))
+        linked_pages = self._describe_linked_pages(links)
+        return self._store(name, replace(compute(previous), key=key, links=links, linked_pages=linked_pages))
 
     def read[AnyEntryT: CacheEntry](self, kind: type[AnyEntryT], name: str) -> AnyEntryT | None:
         """Return a stored entry if it was made from the current model, even with other catalogs."""
         model_key = self._model_key
         entry = read_entry(self._project.root, name, kind)
-        is_usable = entry and entry.model == model_key and entry.own_pages == self._describe_own_pages(entry.links)
-        return entry if is_usable else None
+        if entry is None or entry.model != model_key:
+            return None
+        return entry if entry.linked_pages == self._describe_linked_pages(entry.links) else None
 
-    def _describe_own_pages(self, links: tuple[str, ...]) -> str:
-        if links not in self._own_pages:
+    def _describe_linked_pages(self, links: tuple[str, ...]) -> str:
+        if links not in self._linked_pages:
             root, config = self._project.root, self._project.config
-            self._own_pages[links] = digest_values(
-                [find_own_pages(root, config, links, code).files for code in config.locale_codes]
+            self._linked_pages[links] = digest_values(
+                [find_linked_pages(root, config, links, code).files for code in config.locale_codes]
             )
-        return self._own_pages[links]
+        return self._linked_pages[links]
 
     def _store[AnyEntryT: CacheEntry](self, name: str, entry: AnyEntryT) -> AnyEntryT:
         entry = replace(entry, model=self._model_key)

@@ -90,7 +90,7 @@ class _Export:
         return render_export_forwarding(
             page,
             self._format,
-            build_document(self._project, self.locale).without_own_pages(),
+            build_document(self._project, self.locale).without_linked_pages(),
             self._jinja,
             self._locations,
             carrier=self.find_carrier(page),

@@ -116,7 +116,7 @@ def render_export(project: ProjectState, document: Document, output: Output, lay
     """Return the files of one export, in the language of a Document."""
     if layout.outline is not document.outline:
         document = localize(layout.outline, document.locale)
-    document = document.without_own_pages()
+    document = document.without_linked_pages()
     jinja = create_environment(project.template_folders, document.locale.translations)
     attributions = load_attributions(document.locale.translations.locale, project.root)
     return export_files(

@@ -1,0 +1,1 @@
+"""Report the translations that a guide refuses, or shows without a link."""

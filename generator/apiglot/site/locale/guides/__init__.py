@@ -1,0 +1,1 @@
+"""Translate the guides in the build of a locale. A host site uses these modules too."""

@@ -1,0 +1,1 @@
+"""The guides of a project: their files and their messages."""
