@@ -277,9 +277,16 @@ def test_another_language_opens_at_the_row_that_is_read(opened, screen, start):
     expect_at(row(page, "spec.requiresRepublish"), top, OTHER_TEXT)
 
 
+def open_filtered(opened):
+    page = opened().open(f"uk/{DRIVER}#filter=аудиторія", "networkidle")
+    # A worker searches the descriptions, and can still be busy when the network is idle.
+    expect(row(page.locator("[role=tree].found"), AUDIENCE)).to_be_visible()
+    return page
+
+
 @pytest.mark.parametrize("is_open", [False, True], ids=["closed", "open"])
 def test_another_language_drops_a_filter_whose_words_it_lacks_and_keeps_its_field(opened, is_open):
-    page = opened().open(f"uk/{DRIVER}#filter=аудиторія", "networkidle")
+    page = open_filtered(opened)
     if is_open:
         click_name(page, AUDIENCE)
 
@@ -291,7 +298,7 @@ def test_another_language_drops_a_filter_whose_words_it_lacks_and_keeps_its_fiel
 
 
 def test_another_language_drops_such_a_filter_for_a_reader_below_the_tree(opened):
-    page = opened().open(f"uk/{DRIVER}#filter=аудиторія", "networkidle")
+    page = open_filtered(opened)
     top = scroll_to(find(page, TERM), 50)
 
     switch_language(page, "en")
