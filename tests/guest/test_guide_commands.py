@@ -5,13 +5,16 @@ import shutil
 
 import polib
 import pytest
+from apiglot.config import parse_config
+from apiglot.workspace.guides.files import choose_locale
 
 from tests.guest.guide_hosts import FEES, adopt, apiglot, follow, read_catalogs, read_steps, translate
-from tests.guest.hosts import run, write_files
+from tests.guest.hosts import read_page, run, write_files
 from tests.support.command_line import run_apiglot
 
 pytestmark = pytest.mark.slow
 I18N = "  - i18n: {docs_structure: %s, languages: [{locale: en, name: En, default: true}, {locale: uk, name: Uk}]}\n"
+UK = "theme: {name: material, language: uk}\n"
 HOURS = "# Години\n\nЦе ще чекає на переклад.\n"
 
 
@@ -52,6 +55,7 @@ def test_no_command_speaks_of_a_reference(host):
     ("files", "cause"),
     [
         ({"mkdocs.yml": "site_name: Library\n"}, "no mkdocs.yml or zensical.toml in, above or beside"),
+        ({"mkdocs.yml": "INHERIT: a.yml\nplugins: [apiglot: {project: l10n}]\n", "a.yml": UK}, "list uk first"),
         ({"mkdocs.yml": "plugins: [\n"}, "../mkdocs.yml:2: is not valid YAML"),
         ({"mkdocs.uk.yml": "theme: [\n"}, "../mkdocs.uk.yml:2: is not valid YAML"),
         ({"zensical.toml": '[project.markdown_extensions]\n"apiglot.guest".project = "l10n"\n'}, "zensical.toml and"),
@@ -80,14 +84,16 @@ def test_the_doc_diff_does_not_choose_between_two_sites_either(host):
     [
         ("mkdocs.uk.yml", "INHERIT: mkdocs.yml\nexclude_docs: annex.md\n"),
         ("public.yml", "site_name: Library\ndraft_docs: annex.md\n"),
-        ("config/mkdocs.public.yml", "docs_dir: ../docs\nexclude_docs: annex.md\n"),
+        ("config/public.yml", "docs_dir: ../docs\nexclude_docs: annex.md\n"),
+        ("mkdocs.ci.yml", "docs_dir: !ENV [PAGES, docs]\nexclude_docs: annex.md\n"),
     ],
 )
 def test_a_page_that_any_configuration_withholds_reaches_no_catalog(host, name, settings):
     write_files(host, {name: settings, "docs/guides/annex.md": "A secret annex.\n", "docs/guides/new.md": "News.\n"})
 
-    apiglot(host, "sync")
+    output = apiglot(host, "sync").output
 
+    assert f"../{name} withholds guides/annex.md, so no language translates it" in output
     assert "News." in read_catalogs(host)
     assert "secret" not in read_catalogs(host)
 
@@ -140,6 +146,8 @@ def test_a_translation_follows_a_page_that_moves_and_gets_its_new_link(host):
 def test_a_translated_file_is_harvested_and_accepted_by_its_path(host, layout, file):
     if layout:
         append(host / "mkdocs.yml", I18N % layout)
+    else:
+        append(host / "mkdocs.yml", "draft_docs: /uk/\n")
     write_files(host, {file: HOURS})
 
     apiglot(host, "harvest", "--locale", "uk", "docs")
@@ -150,6 +158,38 @@ def test_a_translated_file_is_harvested_and_accepted_by_its_path(host, layout, f
     entry = find_entry(host, "This awaits a translation.")
     assert ("Це ще чекає на переклад.", False) == (entry.msgstr, entry.fuzzy)
     assert find_entry(host, "Це ще чекає на переклад.") is None
+
+
+def test_a_language_without_built_in_labels_is_asked_only_for_those_of_guides(host):
+    settings = host / "l10n/apiglot.yml"
+    settings.write_text(settings.read_text(encoding="utf-8").replace("[en, uk]", "[en, uk, sv]"), encoding="utf-8")
+
+    apiglot(host, "sync")
+
+    labels = [entry.msgid for entry in polib.pofile(str(host / "l10n/locales/sv/LC_MESSAGES/ui.po"))]
+    assert {"Prices", "Translate this page"} <= set(labels)
+    assert [] == [label for label in labels if "reference" in label or "manifest" in label]
+
+
+def test_a_language_with_its_own_docs_dir_keeps_its_pages_and_can_harvest_them(host):
+    append(host / "mkdocs.uk.yml", "docs_dir: docs-uk\nnav: [guides/hours.md]\n")
+    write_files(host, {"docs-uk/guides/hours.md": HOURS})
+
+    apiglot(host, "sync")
+    run(host, "mkdocs", "build", "--strict", "-f", "mkdocs.uk.yml")
+
+    assert find_entry(host, "This awaits a translation.") is None
+    assert [] == read_page(host / "site", "uk/guides/hours").xpath("//article//*[@lang='en']")
+    apiglot(host, "harvest", "--locale", "uk", "docs-uk")
+    assert "Це ще чекає на переклад." == find_entry(host, "This awaits a translation.").msgstr
+
+
+@pytest.mark.parametrize(
+    ("language", "locales", "chosen"),
+    [("pt", "pt-PT, pt-BR", "pt-PT"), ("pt_BR", "pt-PT, pt-BR", "pt-BR"), ("en", "en-GB, en-US", "en-GB")],
+)
+def test_a_language_that_could_be_the_source_is_the_source(language, locales, chosen):
+    assert chosen == choose_locale(language, parse_config(f"locales: [{locales}]"))
 
 
 def test_accept_takes_the_path_of_an_original(host):

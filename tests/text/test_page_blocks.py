@@ -27,6 +27,7 @@ from apiglot.text.guides.rewriting import rewrite_guide
         ("Get [it].\n\n[it]: https://a.org/{{ version | trim }}/notes 'The notes'", ["Get [it]."]),
         ("[Note]: set {{ version }} first.", ["[Note]: set {{ version }} first."]),
         ("| A b | C d | E f |\n|-|-|-|\n| Top | Up to {{ n | round }} days | Low |", ["A b", "C d", "E f", "Top"]),
+        ("| {{ | Opens it |\n|-|-|", ["Opens it"]),
         ("| Use `{{ n | round }}` | Or {a: {b: 1}} |\n|-|-|", ["Use `{{ n | round }}`", "Or {a: {b: 1}}"]),
     ],
 )

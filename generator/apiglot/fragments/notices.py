@@ -45,6 +45,16 @@ _WITHOUT_ENGLISH = {
     theme_strings.PAGE_COVERAGE: theme_strings.PAGE_COVERAGE_IN_ORIGINAL,
 }
 """The notices for a page whose untranslated text is not all English."""
+GUIDE_LABELS = (
+    *_WITHOUT_ENGLISH,
+    *_WITHOUT_ENGLISH.values(),
+    theme_strings.PAGE_DRAFTS,
+    theme_strings.MODEL_WRITTEN,
+    theme_strings.IMPROVE,
+    theme_strings.TRANSLATE_REST,
+    theme_strings.TRANSLATE_PAGE,
+)
+"""The msgids that the notice of a guide can have."""
 
 
 class Notices:

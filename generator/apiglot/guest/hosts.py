@@ -39,6 +39,7 @@ class HostPage:
 
     Attributes:
         root: The directory of the site's configuration file.
+        docs_dir: The directory of its pages.
         source: The page's file, if it has one.
         src_uri: Its path in `docs_dir`.
         layout: How that path names its language; see `find_layout`.
@@ -52,7 +53,7 @@ class HostPage:
     """
 
     def __init__(self) -> None:
-        self.root = Path.cwd()
+        self.root = self.docs_dir = Path.cwd()
         self.source: Path | None = None
         self.src_uri = ""
         self.layout = ""
@@ -88,6 +89,7 @@ class _MkDocsPage(HostPage):
         super().__init__()
         self._file, self._files = processor.file, processor.files
         self.root = site_root(processor.config)
+        self.docs_dir = Path(processor.config.docs_dir)
         self.source = Path(self._file.abs_src_path) if self._file.abs_src_path else None
         self.src_uri, self.layout = self._file.src_uri, find_layout(processor.config)
         self.meta = self._file.page.meta if self._file.page else {}
@@ -117,8 +119,8 @@ class _ZensicalPage(HostPage):
         super().__init__()
         self._page, self._config = processor.page, processor.config
         self.root = Path(self._config["root_dir"]).resolve()
-        self._docs: Path = self.root / self._config["docs_dir"]
-        self.source = self._docs / self._page.path
+        self.docs_dir = self.root / self._config["docs_dir"]
+        self.source = self.docs_dir / self._page.path
         self.src_uri = self._page.path
         self.meta = self._page.meta
         self.escapes_description = True
@@ -128,7 +130,7 @@ class _ZensicalPage(HostPage):
         self.is_preview = sys.argv[1:2] == ["serve"]  # Zensical does not pass its command on to extensions.
 
     def read(self, src_uri: str) -> bytes:
-        path = self._docs / src_uri
+        path = self.docs_dir / src_uri
         return path.read_bytes() if path.is_file() else b""
 
     def url(self, src_uri: str) -> str:

@@ -143,7 +143,12 @@ class GuestPlugin(BasePlugin[_NoOptions]):
 
     def _open_guides(self, config: MkDocsConfig) -> HostGuides:
         build = HostBuild(
-            config, find_layout(config), list_implied_titles(config), escapes_description=False, is_preview=is_served()
+            config,
+            Path(config.docs_dir),
+            find_layout(config),
+            list_implied_titles(config),
+            escapes_description=False,
+            is_preview=is_served(),
         )
         guides = HostGuides(self._reference.project, self._guide_locale, build)
         for line in guides.list_refusals():

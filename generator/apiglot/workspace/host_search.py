@@ -6,10 +6,10 @@ A build never asks: it knows its own configuration, whatever that is called.
 from collections.abc import Iterator
 from pathlib import Path
 
-from apiglot.config import FILE_NAME
+from apiglot.config import ENGLISH, FILE_NAME
 from apiglot.errors import ConfigError
 from apiglot.files.plan import relative_path
-from apiglot.listing.settings import SiteSettings
+from apiglot.listing.settings import UNKNOWN, SiteSettings
 from apiglot.record import Record
 from apiglot.workspace.site_settings import HOST_FILES, read_host_settings
 
@@ -28,6 +28,20 @@ class HostConfig(Record, frozen=True, kw_only=True):
     def docs_dir(self) -> Path:
         """The folder of the pages."""
         return (self.file.parent / str(self.settings.values.get("docs_dir") or "docs")).resolve()
+
+    @property
+    def language(self) -> str:
+        """The language of the theme, or "" if only a build knows it."""
+        theme = self.settings.values.get("theme")
+        options = theme if isinstance(theme, dict) else {}
+        language = options.get("language") or options.get("locale") or ENGLISH
+        return "" if theme is UNKNOWN or language is UNKNOWN else str(language)
+
+    def may_have_pages_of(self, host: HostConfig) -> bool:
+        """Return whether it has the `docs_dir` of a host, or is near that host and takes its own from `!ENV`."""
+        if self.settings.values.get("docs_dir") is UNKNOWN:
+            return self.file.is_relative_to(host.file.parent)
+        return self.docs_dir == host.docs_dir
 
     def names_project(self, root: Path) -> bool:
         """Return whether the plugin or the Markdown extension has a project as its `project`."""
@@ -74,7 +88,7 @@ def find_host_config(root: Path) -> HostConfig:
 
 
 def list_further_configs(host: HostConfig, root: Path) -> list[HostConfig]:
-    """Return the other configurations that publish the pages of a host, such as mkdocs.uk.yml or public.yml.
+    """Return the other configurations near a host, such as mkdocs.uk.yml or public.yml.
 
     Raises:
         ConfigError: A file with the name of a configuration cannot be read.
@@ -86,15 +100,15 @@ def list_further_configs(host: HostConfig, root: Path) -> list[HostConfig]:
         except ConfigError:
             if file.parent == host.file.parent and file.name.startswith(_TOOLS):
                 raise
-            continue
-        if config.docs_dir == host.docs_dir:
+        else:
             configs.append(config)
     return configs
 
 
 def _iter_further_files(host_file: Path, root: Path) -> Iterator[Path]:
-    for folder in _list_folders(root):
-        patterns = ("*",) if folder == host_file.parent else tuple(f"{tool}*" for tool in _TOOLS)
+    near_host = [host_file.parent, *sorted(host_file.parent.glob("*/"))]
+    for folder in dict.fromkeys((*near_host, *_list_folders(root))):
+        patterns = ("*",) if folder in near_host else tuple(f"{tool}*" for tool in _TOOLS)
         files = sorted(file for pattern in patterns for file in folder.glob(pattern) if file.suffix in _SUFFIXES)
         for file in files:
             if file != host_file and file.is_file() and _may_be_configuration(file):

@@ -18,8 +18,10 @@ def list_sync_warnings(project: ProjectState, *, has_imported: bool, has_changes
     mistakes = [finding for finding in findings if finding.line and finding.severity != "notice"]
     warnings = [f"{finding.file}:{finding.line}: {finding.advice}" for finding in mistakes]
     if has_changes and project.config.translations.pages:
+        from apiglot.workspace.guides.files import find_guide_files  # noqa: PLC0415 - few projects need it
         from apiglot.workspace.guides.messages import describe_unlisted_prose  # noqa: PLC0415 - few projects need it
 
+        warnings += find_guide_files(project.root, project.config).describe_withheld_guides()
         warnings += describe_unlisted_prose(project.root, project.languages.guide_messages)
     missing = list_missing_sources(project)
     # "Up to date" says nothing about an untracked source, which `sync` does not read.

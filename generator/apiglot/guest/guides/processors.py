@@ -64,7 +64,9 @@ class TranslateGuide(Preprocessor):
         if not host.is_preview:
             reference.require_publishable(locale)
         if locale not in reference.guides:
-            build = HostBuild(host.markdown_settings, host.layout, {}, host.escapes_description, host.is_preview)
+            build = HostBuild(
+                host.markdown_settings, host.docs_dir, host.layout, {}, host.escapes_description, host.is_preview
+            )
             reference.guides[locale] = HostGuides(reference.project, locale, build)
             # Zensical prints only the warnings of a logger, and those would fail a strict build of MkDocs.
             for line in reference.guides[locale].list_refusals():

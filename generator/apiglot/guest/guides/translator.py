@@ -5,8 +5,11 @@ the same `docs_dir`. plugin.py calls this from MkDocs' hooks, and processors.py 
 """
 
 import logging
+import os
 from collections.abc import Mapping, MutableMapping
+from functools import cached_property
 from html import escape, unescape
+from pathlib import Path
 from typing import Any, NamedTuple
 
 from apiglot.commands.checking.guides.refusals import describe_refused_blocks, list_faulty_blocks
@@ -32,6 +35,7 @@ class HostBuild(NamedTuple):
 
     markdown_settings: Mapping[str, Any]
     """Has the site's `markdown_extensions` and `mdx_configs`."""
+    docs_dir: Path
     layout: str
     """How the name of a file gives its language; see `split_name`."""
     implied_titles: Mapping[str, str]
@@ -97,10 +101,20 @@ class HostGuides:
         # A page of the reference has its own notice.
         if state is None and embeds_page(markdown.encode()):
             return None
-        if self._build.is_preview and (advice := self._catalog.advise_sync(src_uri)):
+        advice = self._catalog.advise_sync(src_uri)
+        if advice and not self._has_originals:
+            return None  # The language has a `docs_dir` of its own, and nothing says that this page is an original.
+        if advice and self._build.is_preview:
             # A warning would stop the preview of a site with `strict: true`.
             _log.info("apiglot: %s: %s", sanitize_line(path), advice)
         return TranslatedGuide(translated, state, self._catalog.get_url(src_uri))
+
+    @cached_property
+    def _has_originals(self) -> bool:
+        """Whether the build reads the folder in which `sync` has found the guides."""
+        root, docs_dir = self._project.root.resolve(), self._build.docs_dir.resolve()
+        files = (Path(os.path.normpath(root / file)) for file in self._project.languages.guide_uris)
+        return any(file.is_relative_to(docs_dir) for file in files)
 
     def add_notice(self, html: str, guide: TranslatedGuide) -> str:
         """Say below the title how much is translated, and give an untranslated page its language."""

@@ -240,7 +240,7 @@ class _BlockFinder:
         if element.tag == "table":
             self._cells.update(_iter_cells(element))
         elif element.tag == "tr":
-            self._cut_cells.update(_iter_cut_cells(element))
+            self._cut_cells.update(_iter_cut_cells(element, self._markdown))
         blocks = self._read(element.text or "", element.tag)
         if element in self._cut_cells:
             self.unlisted += [block.start for block in blocks]
@@ -365,13 +365,14 @@ def _iter_cells(table: Element) -> Iterator[tuple[Element, Cell]]:
             yield element, Cell(heading, first_cell)
 
 
-def _iter_cut_cells(row: Element) -> Iterator[Element]:
+def _iter_cut_cells(row: Element, markdown: str) -> Iterator[Element]:
     """Yield the cells that have a part of a macro such as `{{ price | round }}`. The site reads them as one."""
     is_open = False
     for cell in row:
         was_open = is_open
         if braces := re.findall(r"\{\{|\}\}", re.sub(CODE_SPAN, "", cell.text or "")):
-            is_open = braces[-1] == "{{"
+            # The row may lack the cell that ends the macro, since the parser drops surplus ones.
+            is_open = braces[-1] == "{{" and bool(re.search(re.escape(cell.text or "") + r".*\}\}", markdown))
         if was_open or is_open:
             yield cell
 

@@ -37,7 +37,7 @@ def read_guide_messages(
         harvested = read_harvested_guides(root, config.paths.locales, locale).union(harvesting)
         translated_files |= harvested
         moving = (find_counterpart(name, source) for name in own.published if files.locate(locale, name) in harvested)
-        for src_uri in select_guides(config, (*files.list_borrowed(own, source), *moving)):
+        for src_uri in select_guides(config, (*files.list_borrowed(locale, own, source), *moving)):
             borrowers.setdefault(src_uri, []).append(locale)
 
     splits = CachedResults(root, "page-texts", list[TextUse])

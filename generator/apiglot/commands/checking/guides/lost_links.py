@@ -8,6 +8,7 @@ import os
 import re
 from collections.abc import Iterator
 from contextlib import suppress
+from functools import cached_property
 from pathlib import Path
 
 from markdown import Markdown
@@ -20,8 +21,9 @@ from apiglot.files.plan import relative_path
 from apiglot.i18n.checks.hits import hit
 from apiglot.i18n.checks.locale import locate_hits
 from apiglot.i18n.po.entries import PoEntry, read_guide_uri
+from apiglot.listing.files import Folder
 from apiglot.text.literals import CODE_SPAN
-from apiglot.workspace.guides.files import find_guide_files
+from apiglot.workspace.guides.files import GuideFiles, find_guide_files
 from apiglot.workspace.state import ProjectState
 
 _NAMED_LINK = re.compile(rf"\\.|{CODE_SPAN}|\[(?!\^)(?P<text>[^\[\]]+)\](?:\[(?!\^)(?P<name>[^\[\]]*)\]|(?!\())")
@@ -62,11 +64,19 @@ class LostLinks:
                 self._defined[src_uri] = self._read_included_names(src_uri)
         return self._defined[src_uri]
 
+    @cached_property
+    def _files(self) -> GuideFiles:
+        return find_guide_files(self._project.root, self._project.config)
+
+    @cached_property
+    def _originals(self) -> Folder:
+        return self._files.open(self._project.config.source_locale)
+
     def _read_included_names(self, src_uri: str) -> frozenset[str]:
         """Return the names that a page's snippets and those of `auto_append` define, in lower case."""
         root, config = self._project.root, self._project.config
-        files = find_guide_files(root, config)
-        source, settings = files.open(config.source_locale), files.settings
+        files, source = self._files, self._originals
+        settings = files.settings
         if src_uri not in source.names:
             return frozenset()
         # `docs` has the folder of the pages, as it does in the project's own site.

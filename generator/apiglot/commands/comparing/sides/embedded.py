@@ -163,7 +163,8 @@ def _find_host_of_guides(tree: Tree, root: Path) -> Host | None:
     host = read_host(tree, config.file) if tree.contains(config.file) else None
     if host is None:
         return None
-    further = (other.file for other in list_further_configs(config, root) if other.names_project(root))
+    others = list_further_configs(config, root)
+    further = (other.file for other in others if other.names_project(root) and other.may_have_pages_of(config))
     names = (relative_path(file, config.file.parent) for file in further if tree.contains(file))
     return replace(host, further_files=tuple(names))
 

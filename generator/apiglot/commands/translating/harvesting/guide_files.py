@@ -50,7 +50,7 @@ def find_own_files(project: ProjectState, locale: str, paths: Sequence[Path]) ->
     written = [name for name in given if not (is_partial(name) or is_generated_page(own.read(name)))]
 
     after_deletion = Folder(frozenset(own.names).difference(written), own.read, own.settings)
-    in_catalog = select_guides(config, files.list_borrowed(after_deletion, source))
+    in_catalog = select_guides(config, files.list_borrowed(locale, after_deletion, source))
     originals, skipped = {}, {}
     for name in written:
         src_uri = find_counterpart(name, source)
