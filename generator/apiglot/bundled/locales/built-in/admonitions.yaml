@@ -1,6 +1,6 @@
 # The titles that `!!! note` and the like imply. Model-written; no native speaker has reviewed them.
 Abstract: {de: Zusammenfassung, es: Resumen, fr: Résumé, ja: 概要, ko: 요약, pt_BR: Resumo, uk: Стислий виклад, zh_Hans: 摘要}
-Attention: {de: Achtung, es: Atención, fr: Attention, ja: 注目, ko: 주목, pt_BR: Atenção, uk: Увага, zh_Hans: 注意}
+Attention: {de: Achtung, es: Atención, fr: Attention, ja: 注意, ko: 주의, pt_BR: Atenção, uk: Увага, zh_Hans: 注意}
 Bug: {de: Programmfehler, es: Defecto, fr: Bogue, ja: バグ, ko: 버그, pt_BR: Defeito, uk: Вада, zh_Hans: 缺陷}
 Caution: {de: Vorsicht, es: Precaución, fr: Prudence, ja: 注意, ko: 주의, pt_BR: Cuidado, uk: Обережно, zh_Hans: 小心}
 Danger: {de: Gefahr, es: Peligro, fr: Danger, ja: 危険, ko: 위험, pt_BR: Perigo, uk: Небезпека, zh_Hans: 危险}
