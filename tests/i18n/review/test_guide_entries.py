@@ -67,6 +67,20 @@ def test_the_site_links_to_the_first_open_entry_and_counts_the_pages_as_they_are
 
 
 @pytest.mark.slow
+def test_no_link_to_an_entry_quotes_a_text_inside_a_condition(project):
+    configure(project, translate_uri="https://weblate.example.org/search/?q={text}")
+    # The entry is older than its condition, so the PO file does not tell.
+    write_guides(
+        project, {"fees.md": GUIDES["fees.md"].replace(WAITS, f"{{% if beta %}}\n\n    {WAITS}\n\n{{% endif %}}")}
+    )
+    run(project, "build", "--locale", "uk")
+
+    notice_urls = read_built_page(project, "uk/guides/fees").xpath("//p[@class='notice']/a/@href")
+    _, status_urls = read_status_rows(project)["guides/fees.md"]
+    assert ["https://weblate.example.org/search/?q=Fees"] == notice_urls == status_urls
+
+
+@pytest.mark.slow
 def test_the_review_of_a_page_lists_its_open_entries_or_else_its_translations(project):
     translate(project, {RETRY: "<b>Платіж можна повторити."})
     unfinished = review(project, "uk/guides/fees/")

@@ -47,8 +47,9 @@ def find_translation_impacts(
         untranslated = _sum_costs((Counter(locale.untranslated) - covered).elements(), new)
         unused = _sum_costs((msgid for msgid in gone if msgid not in replaced), old)
         kept = _sum_costs((change.new for change in locale.carried), new)
+        quotable = [change for change in outdated if not new[change.new].is_conditional]
         for domain in sorted({*fuzzy, *untranslated, *unused, *kept}):
-            listed = [change for change in outdated[:_MAX_LISTED_MESSAGES] if new[change.new].domain == domain]
+            listed = [change for change in quotable[:_MAX_LISTED_MESSAGES] if new[change.new].domain == domain]
             yield TranslationImpact(
                 locale=locale.locale,
                 domain=domain,

@@ -98,6 +98,19 @@ def test_the_comment_summarizes_a_long_guide(project):
     assert "Zone 39" in print_report(project, "html")
 
 
+def test_no_report_quotes_a_text_inside_a_condition(project):
+    hidden = "{% if internal %}\n\n## Zebra plan\n\nZebra is the code name.\n\n{% endif %}\n"
+    reworded = FEES.replace(WAITS, "{% if internal %}\n\nA parcel waits for 3 Zebra days.\n\n{% endif %}")
+    write_guides(project, {"fees.md": f"{reworded}\n{hidden}", "plans.md": hidden})
+
+    reports = [print_report(project, report_format) for report_format in ("markdown", "html", "json")]
+
+    assert not any("Zebra" in report for report in reports)
+    (skipped,) = json.loads(reports[-1])["page_diff"]["not_compared"]
+    assert "fees.md" in skipped["what"]
+    assert "conditions" in skipped["explanation"]
+
+
 def test_the_implied_title_of_a_new_note_is_neither_work_nor_an_unreviewed_translation(project):
     edit_guides(project, {"fees.md": f"{FEES}\n!!! note\n    Ask at the desk.\n"})
 

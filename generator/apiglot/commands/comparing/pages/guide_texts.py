@@ -44,10 +44,12 @@ class Guide:
 
     @cached_property
     def texts(self) -> list[GuideText]:
-        """Its texts in reading order, also the repeated ones."""
-        from apiglot.i18n.extraction.guides.texts import read_guide_texts  # noqa: PLC0415 - for guides only
+        """Its texts in reading order, with repeats. Those in a condition may be private; `rest` has them."""
+        from apiglot.i18n.extraction.guides.conditions import drop_conditional_texts  # noqa: PLC0415 - for guides only
+        from apiglot.i18n.extraction.guides.texts import read_guide_texts  # noqa: PLC0415
 
-        return read_guide_texts(self.src_uri, self.content, *split_page(self.content))
+        markdown, meta = split_page(self.content)
+        return drop_conditional_texts(read_guide_texts(self.src_uri, self.content, markdown, meta), markdown)
 
     @cached_property
     def rest(self) -> list[str]:

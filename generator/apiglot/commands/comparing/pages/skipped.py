@@ -66,7 +66,7 @@ def _list_handwritten(
         explanation = "changed, but only the URLs and the generated parts of hand-written pages are compared"
         yield _skip("handwritten", pages, explanation)
     if partly_compared:
-        explanation = "the text is compared, but not the changes of code samples, markup or front matter"
+        explanation = "the text is compared, but not the changes of code samples, conditions, markup or front matter"
         yield _skip("handwritten", partly_compared, explanation)
 
 

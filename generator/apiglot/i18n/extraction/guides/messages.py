@@ -1,11 +1,11 @@
 """Make the messages of guides: one for each distinct key, with all its uses."""
 
-import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 from urllib.parse import quote
 
+from apiglot.i18n.extraction.guides.conditions import find_conditions, is_in_condition
 from apiglot.i18n.extraction.guides.places import is_optional
 from apiglot.i18n.extraction.guides.texts import read_guide_texts
 from apiglot.i18n.extraction.messages import Message
@@ -17,13 +17,6 @@ from apiglot.i18n.po.entries import (
     MessageKey,
 )
 from apiglot.text.guides.msgids import create_label
-
-_CONDITION_TAG = re.compile(
-    # The start of `{% if beta %}` or `{%- endif %}`, also with the other usual delimiters of mkdocs-macros.
-    r"[{\[<(]%[-+]?\s*(?:(?P<start>if)|(?P<end>endif))\b"
-    r"|\{%[-+]?\s*raw\b.*?\{%[-+]?\s*endraw\b|\{#.*?#\}",  # A sample or a comment, whose tags have no effect.
-    re.DOTALL,
-)
 
 
 class TextUse(NamedTuple):
@@ -46,28 +39,15 @@ class SplitGuide(NamedTuple):
     """The locales that translate it."""
 
 
-def _find_conditions(markdown: str) -> list[range]:
-    """Return the span from each `{% if %}` to its `{% endif %}`. mkdocs-macros reads these tags even in code."""
-    starts, spans = [], []
-    for tag in _CONDITION_TAG.finditer(markdown):
-        if tag["start"]:
-            starts.append(tag.start())
-        elif tag["end"] and starts:
-            spans.append(range(starts.pop(), tag.start()))
-    return spans
-
-
 def list_text_uses(src_uri: str, content: bytes, markdown: str, meta: Mapping[str, Any]) -> list[TextUse]:
     """Return a use for each text of a file, of which MkDocs has read `markdown` and `meta`."""
-    conditions = _find_conditions(markdown)
+    conditions = find_conditions(markdown)
     uses = []
     for text in read_guide_texts(src_uri, content, markdown, meta):
-        place, is_conditional = text.place, False
-        if block := text.block:
-            if block.cell and (row := create_label(block.cell.row)):
-                place += f", row “{row}”"
-            is_conditional = any(span.start < block.end and block.start < span.stop for span in conditions)
-        uses.append(TextUse(text.key, place, text.position.line, is_conditional))
+        place = text.place
+        if text.block and text.block.cell and (row := create_label(text.block.cell.row)):
+            place += f", row “{row}”"
+        uses.append(TextUse(text.key, place, text.position.line, is_in_condition(text, conditions)))
     return uses
 
 

@@ -19,6 +19,7 @@ from apiglot.document import phrases
 from apiglot.files.stamps import stamp_file
 from apiglot.fragments.notices import Notices
 from apiglot.fragments.theme_strings import load_guide_translations
+from apiglot.i18n.extraction.guides.conditions import drop_conditional_texts
 from apiglot.i18n.extraction.guides.places import is_optional
 from apiglot.i18n.extraction.guides.texts import NAV_SECTIONS, list_guide_texts
 from apiglot.i18n.extraction.texts import GUIDES_DOMAIN
@@ -82,6 +83,8 @@ class GuideTranslator:
         self._shown: dict[str, dict[MessageKey, Localized]] = {}
         """The texts of each page that was read, by `src_uri`."""
         self._link_pattern = link_pattern
+        self._linkable_keys: dict[str, list[MessageKey]] = {}
+        """The entries of each page to which its notice may link. A URL can quote the text of its entry."""
         self._urls: dict[str, str] = {}
 
     def reload(self) -> set[str]:
@@ -97,7 +100,7 @@ class GuideTranslator:
         self._stamp = stamp
         changed = set()
         for src_uri, texts in self._shown.items():
-            if self._look_up(texts) != texts or self._find_url(texts) != self._urls[src_uri]:
+            if self._look_up(texts) != texts or self._find_url(src_uri) != self._urls[src_uri]:
                 changed.add(src_uri)
         return changed
 
@@ -105,8 +108,8 @@ class GuideTranslator:
         """Return the URL of the entries of a page that `translate` has seen, or ""."""
         return self._urls.get(src_uri, "")
 
-    def _find_url(self, keys: Iterable[MessageKey]) -> str:
-        return find_page_url(self._link_pattern, keys, self._translations)
+    def _find_url(self, src_uri: str) -> str:
+        return find_page_url(self._link_pattern, self._linkable_keys[src_uri], self._translations)
 
     def translate(self, src_uri: str, meta: MutableMapping[str, Any], markdown: str) -> str:
         """Return a borrowed page's Markdown, and translate its front matter. With no translation, change nothing."""
@@ -115,7 +118,8 @@ class GuideTranslator:
         blocks, headings, _ = find_guide_parts(markdown)
         texts = list_guide_texts(src_uri, meta, blocks)
         shown = self._shown[src_uri] = self._look_up(text.key for text in texts)
-        self._urls[src_uri] = self._find_url(shown)
+        self._linkable_keys[src_uri] = [text.key for text in drop_conditional_texts(texts, markdown)]
+        self._urls[src_uri] = self._find_url(src_uri)
         # A built-in "Note" is a label, which does not make its page a translated one.
         own_texts = [text for key, text in shown.items() if not self._translations.inherits_own_text(key)]
         if not any(map(self._is_translated, own_texts)):
