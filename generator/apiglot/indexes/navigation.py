@@ -12,7 +12,7 @@ from apiglot.document.nodes import (
     Outline,
     Page,
     ReferencePage,
-    SplitGuide,
+    SplitPage,
     TagPage,
 )
 from apiglot.model.types import version_priority
@@ -80,7 +80,7 @@ def _index_subpages(pages: dict[str, Page]) -> defaultdict[str, list[_NavEntry]]
     """Return the subpages of each split page. Below Pod, the title "Pod spec.volumes" becomes "spec.volumes"."""
     subpages: defaultdict[str, list[_NavEntry]] = defaultdict(list)
     for page in sorted(pages.values(), key=lambda page: page.title):
-        if isinstance(page, SplitGuide):
+        if isinstance(page, SplitPage):
             parent = pages[page.kind.src_uri]
             title = page.title.removeprefix(f"{parent.title} ")
             subpages[parent.src_uri].append(_NavEntry(page.src_uri, title))

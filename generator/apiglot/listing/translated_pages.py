@@ -28,7 +28,7 @@ TranslationState = Literal["untranslated", "behind", "unknown", "current"]
 """`unknown` is the state of a translation that records no checksum."""
 
 
-class GuideState(Record, frozen=True, kw_only=True):
+class PageTranslation(Record, frozen=True, kw_only=True):
     """A page of the source language, and how far one language has translated it."""
 
     src_uri: str
@@ -121,7 +121,7 @@ def list_written_pages(folder: Folder) -> dict[str, bytes]:
 
 def compare_translations(
     root: Path, config: ConfigFile, open_folder: Callable[[str], Folder]
-) -> dict[str, list[GuideState]]:
+) -> dict[str, list[PageTranslation]]:
     """Return the state of each published original, by locale. Only `page_fallback` has untranslated pages.
 
     A symbolic link to the original needs no translator, and neither does an original that is a starter.
@@ -131,7 +131,7 @@ def compare_translations(
         config: Its settings.
         open_folder: Returns the folder of a locale.
     """
-    translations: dict[str, list[GuideState]] = {locale: [] for locale in list_translated_locales(config)}
+    translations: dict[str, list[PageTranslation]] = {locale: [] for locale in list_translated_locales(config)}
     if not translations:
         return translations
     docs = root / config.paths.docs
@@ -155,7 +155,7 @@ def compare_translations(
                 if not (config.page_fallback and can_borrow_home_page(own, source, config.source_locale)):
                     continue
                 state = "untranslated"
-            pages.append(GuideState(src_uri=src_uri, state=state, checksum=checksum, own_uri=own_uri))
+            pages.append(PageTranslation(src_uri=src_uri, state=state, checksum=checksum, own_uri=own_uri))
     return translations
 
 

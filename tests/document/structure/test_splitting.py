@@ -3,7 +3,7 @@
 import pytest
 from apiglot.document.locale_translations import LocaleTranslations
 from apiglot.document.localize import localize
-from apiglot.document.nodes import Link, ResourcePage, SplitGuide
+from apiglot.document.nodes import Link, ResourcePage, SplitPage
 from apiglot.document.structure.outline import build_outline
 from apiglot.document.structure.splitting import MAX_PAGE_SIZE, PageSplit, estimate_page_size, split_resource
 from apiglot.i18n.translations import Translations
@@ -108,7 +108,7 @@ def test_links_follow_and_the_old_anchor_links_on():
     page, part = found["reference/g/tree-v1.md"], found["reference/g/tree-v1/branches.md"]
 
     assert isinstance(page, ResourcePage)
-    assert isinstance(part, SplitGuide)
+    assert isinstance(part, SplitPage)
     branches = page.sections[1].fields[0]
     assert (Link(text="Branch array", src_uri=part.src_uri, anchor="Branch"),) == branches.type.parts
     assert [("Branch", part.src_uri), ("Leaf", part.src_uri)] == [
@@ -138,7 +138,7 @@ def test_a_short_name_that_stands_twice_keeps_its_anchor_wherever_it_moves():
     found = pages(api(kinds), max_page_size=0)
 
     part = found["reference/g/tree-v1/b.md"]
-    assert isinstance(part, SplitGuide)
+    assert isinstance(part, SplitPage)
     assert ["b.v1.Leaf"] == [section.anchor for section in part.sections]
 
 
@@ -154,8 +154,8 @@ def test_a_page_is_split_only_where_it_weighs_too_much():
     light, heavy = build_outline(api(tree())), build_outline(api(tree()), max_page_size=LIGHT)
 
     assert estimate_page_size(tree()) < MAX_PAGE_SIZE
-    assert not any(isinstance(page, SplitGuide) for page in light.pages)
-    assert 1 == sum(isinstance(page, SplitGuide) for page in heavy.pages)
+    assert not any(isinstance(page, SplitPage) for page in light.pages)
+    assert 1 == sum(isinstance(page, SplitPage) for page in heavy.pages)
 
 
 def test_plain_markdown_leads_to_the_parts():

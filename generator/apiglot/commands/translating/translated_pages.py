@@ -8,7 +8,7 @@ from apiglot.errors import ConfigError
 from apiglot.files.ownership.signatures import is_generated_page
 from apiglot.listing.files import Folder, is_page
 from apiglot.listing.home_page import HOME_PAGES, is_starter
-from apiglot.listing.translated_pages import CHECKSUM_KEY, GuideState, compare_translations
+from apiglot.listing.translated_pages import CHECKSUM_KEY, PageTranslation, compare_translations
 from apiglot.output import format_count, format_list
 from apiglot.workspace.locale_files import read_folder
 from apiglot.workspace.state import ProjectState
@@ -17,7 +17,7 @@ from apiglot.writers.pages.snippets import is_partial
 _PAGES_SHOWN = 3
 
 
-def compare_own_pages(project: ProjectState) -> Mapping[str, Sequence[GuideState]]:
+def compare_own_pages(project: ProjectState) -> Mapping[str, Sequence[PageTranslation]]:
     """Return the state of each hand-written page, by language. It is empty without `page_fallback`."""
     root, config = project.root, project.config
     if not config.page_fallback:
@@ -53,7 +53,7 @@ def describe_pending_pages(project: ProjectState) -> Iterator[str]:
                 yield from _describe_home_page(page, locale, config)
 
 
-def _describe_home_page(page: GuideState, locale: str, config: ConfigFile) -> Iterator[str]:
+def _describe_home_page(page: PageTranslation, locale: str, config: ConfigFile) -> Iterator[str]:
     own = f"{config.paths.docs}/{locale}/{page.own_uri}"
     original = f"{config.paths.docs}/{config.source_locale}/{page.src_uri}"
     if page.has_starter:

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
-from apiglot.document.nodes import DefinitionPage, Redirect, Section, SplitGuide
+from apiglot.document.nodes import DefinitionPage, Redirect, Section, SplitPage
 from apiglot.document.structure.sitemap import INDEX, ROOT, SiteMap, folder_uri
 from apiglot.model.api import Api, Page, Resource
 from apiglot.model.paths import RESERVED, former_operation_stem, operation_stem, safe_segment, to_kebab_case
@@ -48,7 +48,7 @@ def find_former_title_anchor(api: Api, page: Page) -> str:
     return name.lower() if was_published and had_other_anchor else ""
 
 
-def keep_anchor_of[TypePageT: (DefinitionPage, SplitGuide)](title: str, page: TypePageT) -> TypePageT:
+def keep_anchor_of[TypePageT: (DefinitionPage, SplitPage)](title: str, page: TypePageT) -> TypePageT:
     """Return a page whose heading has the automatic id of another title: `Chat.jsonld` has that of `jsonld`."""
     from markdown.extensions.toc import slugify, unique  # noqa: PLC0415 - most commands do not convert Markdown
 

@@ -21,7 +21,7 @@ from apiglot.document.nodes import (
     ParametersPage,
     ResourcePage,
     Section,
-    SplitGuide,
+    SplitPage,
     TagPage,
 )
 from apiglot.document.structure.release_labels import mask_variables
@@ -66,7 +66,7 @@ class PagePlaces:
             self._add_page(page)
 
     def _add_page(self, page: Page) -> None:
-        if isinstance(page, ResourcePage | DefinitionPage | SplitGuide):
+        if isinstance(page, ResourcePage | DefinitionPage | SplitPage):
             for section in page.sections:
                 self._sections[page.src_uri, section.anchor] = page, section
         if isinstance(page, ResourcePage | TagPage):

@@ -184,7 +184,7 @@ def find_parent(page: nodes.Page) -> str:
     """Return the `src_uri` of the tag, kind or shared type that a subpage belongs to, or ""."""
     if isinstance(page, nodes.OperationPage):
         return page.tag.src_uri
-    if isinstance(page, nodes.SplitGuide):
+    if isinstance(page, nodes.SplitPage):
         return page.kind.src_uri
     return ""
 

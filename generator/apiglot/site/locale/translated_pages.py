@@ -14,7 +14,7 @@ from apiglot.listing.files import is_page, scan_folder
 from apiglot.listing.home_page import HOME_PAGES, can_borrow_home_page, is_starter
 from apiglot.listing.translated_pages import (
     CHECKSUM_KEY,
-    GuideState,
+    PageTranslation,
     compare_translations,
     compute_checksum,
     find_counterpart,
@@ -89,7 +89,7 @@ def iter_tracked_originals(folders: SiteFolders) -> Iterator[Path]:
             yield folders.docs / source / (find_counterpart(name, folders.folder(source)) or name)
 
 
-def compare_own_pages(folders: SiteFolders) -> dict[str, list[GuideState]]:
+def compare_own_pages(folders: SiteFolders) -> dict[str, list[PageTranslation]]:
     """Return the hand-written pages of each language for the coverage page, which has them with `page_fallback`."""
     config = folders.project
     if config is None or not config.page_fallback:

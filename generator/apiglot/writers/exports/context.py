@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterable
 from functools import cached_property
 
-from apiglot.document.nodes import DefinitionPage, Outline, Page, ResourcePage, Section, SplitGuide
+from apiglot.document.nodes import DefinitionPage, Outline, Page, ResourcePage, Section, SplitPage
 from apiglot.document.website.outline import GroupVersionsPage
 from apiglot.writers.exports.heading_links import HeadingLinks
 
@@ -70,7 +70,7 @@ def shorten_section_titles(page: Page, *, is_compact: bool) -> dict[str, str]:
     ending_counts = Counter(ending for section in path_sections.values() for ending in _list_endings(section.title))
     titles = {}
     for anchor, section in path_sections.items():
-        if is_compact or isinstance(page, SplitGuide):
+        if is_compact or isinstance(page, SplitPage):
             is_long = section.title.count(".") > 1
         else:
             is_long = len(section.title) > _MAX_PATH
@@ -101,7 +101,7 @@ def shorten_paths(title: str) -> str:
 
 def title_page(page: Page) -> str:
     """Return the title of a page without the group."""
-    if isinstance(page, SplitGuide):
+    if isinstance(page, SplitPage):
         prefix = f"{page.kind.text} "
         return prefix + shorten_paths(page.title.removeprefix(prefix))
     return page.title

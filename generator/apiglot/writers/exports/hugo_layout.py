@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Mapping
 import msgspec
 from msgspec.structs import replace
 
-from apiglot.document.nodes import DefinitionPage, Link, Outline, Page, ResourcePage, SplitGuide
+from apiglot.document.nodes import DefinitionPage, Link, Outline, Page, ResourcePage, SplitPage
 from apiglot.document.structure.sitemap import ROOT, find_parent
 from apiglot.writers.exports.commonmark import ExportLocation
 from apiglot.writers.exports.context import shorten_paths
@@ -45,7 +45,7 @@ def locate_hugo_pages(outline: Outline, navigation: Mapping[str, str]) -> dict[s
     locations = {}
     for page in outline.pages:
         title = navigation.get(page.src_uri) or name_version(page)
-        if isinstance(page, SplitGuide):
+        if isinstance(page, SplitPage):
             title = shorten_paths(title)
         locations[page.src_uri] = HugoLocation(file=files[page.src_uri], link_title=title)
     reading_order = list(navigation) or list(locations)
