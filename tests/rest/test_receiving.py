@@ -34,6 +34,7 @@ def test_a_get_with_a_key_in_its_own_header_follows_no_redirect(server, start, t
     assert (server.redirected, list(tmp_path.iterdir())) == (["GET"], [])
 
 
+@pytest.mark.slow
 @pytest.mark.samples
 @needs_programs
 def test_a_sample_follows_a_redirect_only_if_nothing_secret_can_go_with_it():
